@@ -45,10 +45,17 @@ final class RecordBytes implements AutoCloseable {
     /// Bytes before the window's start.
     private long before;
 
+    /// The window's position and limit: its own cost several checks for each byte.
+    private int at;
+
+    private int end;
+
     private RecordBytes(InputStream source, byte[] bytes, ByteBuffer window, Caps caps, boolean compressed) {
         this.source = source;
         this.bytes = bytes;
         this.window = window;
+        this.at = window.position();
+        this.end = window.limit();
         this.caps = caps;
         this.compressed = compressed;
     }
@@ -89,36 +96,35 @@ final class RecordBytes implements AutoCloseable {
     }
 
     long position() {
-        return before + window.position();
+        return before + at;
     }
 
     /// Whether nothing follows.
     boolean isAtEnd() {
-        return !window.hasRemaining() && !refill();
+        return at == end && !refill();
     }
 
     byte next() {
-        if (!window.hasRemaining()) check(refill(), "record cut short");
-        return window.get();
+        if (at == end) needMore();
+        return window.get(at++);
     }
 
     void skip(int count) {
         int left = count;
-        while (left > window.remaining()) {
-            left -= window.remaining();
-            window.position(window.limit());
-            check(refill(), "record cut short");
+        while (left > end - at) {
+            left -= end - at;
+            needMore();
         }
-        window.position(window.position() + left);
+        at += left;
     }
 
     void copy(int count, Sink sink) throws IOException {
         int left = count;
         while (left > 0) {
-            if (!window.hasRemaining()) check(refill(), "record cut short");
-            int piece = Math.min(left, window.remaining());
-            sink.take(window.slice(window.position(), piece));
-            window.position(window.position() + piece);
+            if (at == end) needMore();
+            int piece = Math.min(left, end - at);
+            sink.take(window.slice(at, piece));
+            at += piece;
             left -= piece;
         }
     }
@@ -135,9 +141,18 @@ final class RecordBytes implements AutoCloseable {
         return (raw >>> 1) ^ -(raw & 1);
     }
 
+    /// Most have one byte or two.
     private long rawVarint(int maxBytes) {
-        long value = 0;
-        for (int i = 0; i < maxBytes; i++) {
+        byte first = next();
+        if (first >= 0) return first;
+        byte second = next();
+        int low = (first & 0x7f) | (second & 0x7f) << 7;
+        return second >= 0 ? low : restOfVarint(low, maxBytes);
+    }
+
+    private long restOfVarint(int low, int maxBytes) {
+        long value = low;
+        for (int i = 2; i < maxBytes; i++) {
             byte next = next();
             value |= (long) (next & 0x7f) << (7 * i);
             if (next >= 0) return value;
@@ -145,17 +160,22 @@ final class RecordBytes implements AutoCloseable {
         throw new MalformedRecords("varint too long");
     }
 
-    /// Fills the empty window; false at the end of the batch.
+    private void needMore() {
+        check(refill(), "record cut short");
+    }
+
+    /// Fills the window with what follows it; false at the end of the batch.
     private boolean refill() {
         if (!compressed) return false;
-        before += window.limit();
+        before += end;
         if (before > caps.batchBytes()) {
             throw new MalformedRecords("a batch of more than " + caps.batchBytes() + " bytes, decompressed");
         }
         try {
-            int count = source.readNBytes(bytes, 0, bytes.length);
-            window.position(0).limit(count);
-            return count > 0;
+            at = 0;
+            end = source.readNBytes(bytes, 0, bytes.length);
+            window.limit(end);
+            return end > 0;
         } catch (IOException | RuntimeException e) {
             throw new MalformedRecords("cannot decompress: " + e.getMessage());
         }
