@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// Cuts the bytes of one connection into frames: `size int32 | size bytes`. Runs on the connection's event loop.
 ///
 /// Memory follows what has arrived, never what was declared. A frame that lies whole in a read buffer is a slice of
-/// it. A longer one is gathered in a buffer of its own, at most `GROWTH` times what has arrived, into which the socket
-/// then reads directly (see [#receiveBuffer]); the frame is contiguous when it is complete.
+/// it. A longer one is gathered in a buffer of its own, at most `GROWTH` times what has arrived of it and of the one
+/// before, into which the socket then reads directly (see [#receiveBuffer]); the frame is contiguous when it is
+/// complete.
 final class FrameReader {
     private static final int GROWTH = 8;
     private static final int SIZE_UNKNOWN = -1;
@@ -42,6 +43,9 @@ final class FrameReader {
     private final ArrayDeque<ByteBuf> input = new ArrayDeque<>(2);
 
     private int size = SIZE_UNKNOWN;
+    /// Of the frame before.
+    private int sizeBefore;
+
     private int sizeWord;
     private int sizeWordBytes;
     private @Nullable ByteBuf partial;
@@ -90,6 +94,11 @@ final class FrameReader {
     @Nullable
     ByteBuf receiveBuffer() {
         return fromSocket && partial != null && partial.isWritable() && input.isEmpty() ? partial.retain() : null;
+    }
+
+    /// How many more bytes the frame that is being gathered has room for.
+    int awaitedBytes() {
+        return partial == null ? 0 : partial.writableBytes();
     }
 
     /// What the socket has is not what is offered here.
@@ -196,7 +205,7 @@ final class FrameReader {
     }
 
     private int capacityFor(int arrived) {
-        return (int) Math.min(size, Math.max(4096L, (long) arrived * GROWTH));
+        return (int) Math.min(size, Math.max(4096L, ((long) arrived + sizeBefore) * GROWTH));
     }
 
     private void checkSizeFor(ByteBuf frame) throws BadFrame {
@@ -214,6 +223,7 @@ final class FrameReader {
     }
 
     private void reset() {
+        sizeBefore = size;
         size = SIZE_UNKNOWN;
         sizeWord = 0;
         sizeWordBytes = 0;

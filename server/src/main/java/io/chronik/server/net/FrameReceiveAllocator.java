@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class FrameReceiveAllocator implements RecvByteBufAllocator {
     private static final RecvByteBufAllocator SMALL = new AdaptiveRecvByteBufAllocator(512, 2048, 32 * 1024);
 
+    /// Of a long frame behind TLS: few calls, and still in the processor's cache when they are decrypted.
+    private static final int ENCRYPTED_BYTES = 128 * 1024;
+
     private final FrameReader frames;
 
     FrameReceiveAllocator(FrameReader frames) {
@@ -35,7 +38,9 @@ final class FrameReceiveAllocator implements RecvByteBufAllocator {
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
             @Nullable ByteBuf rest = frames.receiveBuffer();
-            return rest != null ? rest : delegate().allocate(allocator);
+            if (rest != null) return rest;
+            int awaited = Math.min(frames.awaitedBytes(), ENCRYPTED_BYTES);
+            return awaited > guess() ? allocator.ioBuffer(awaited) : delegate().allocate(allocator);
         }
 
         @Override
