@@ -15,7 +15,7 @@ if [ ! -f "$built" ] || [ ! -f bench/target/bench.classpath ] || [ -z "$(distrib
   echo "bench: building ..." >&2
   touch "$built.new"
   # cli: what is measured is the distribution.
-  mvn -B -ntp -DskipTests -Dspotless.check.skip=true -pl bench,cli -am verify >.cache/bench/build.log 2>&1 || {
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -ntp -DskipTests -Dspotless.check.skip=true -pl bench,cli -am verify >.cache/bench/build.log 2>&1 || {
     grep -E '^\[ERROR\]|^\[WARNING\].*\.java' .cache/bench/build.log | head -n 30 >&2
     echo "bench: the build failed; all of its output is in .cache/bench/build.log" >&2
     exit 1
@@ -35,7 +35,7 @@ fi
 # The clients' heap is touched before anything is measured: a page's first use costs much on a virtual machine.
 heap=(-Xmx2g)
 case ${1:-} in
-  compare | quick | run) heap=(-Xms2g -Xmx2g -XX:+AlwaysPreTouch) ;;
+  compare | quick | guard | run) heap=(-Xms2g -Xmx2g -XX:+AlwaysPreTouch) ;;
 esac
 
 exec "$JAVA_HOME/bin/java" "${heap[@]}" -XX:+UseParallelGC --enable-native-access=ALL-UNNAMED \

@@ -21,6 +21,7 @@ import picocli.CommandLine.ParameterException;
         subcommands = {
             CompareCommand.class,
             QuickCommand.class,
+            GuardCommand.class,
             RunCommand.class,
             ProbeCommand.class,
             MicroCommand.class,

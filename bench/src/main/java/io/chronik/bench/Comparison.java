@@ -96,9 +96,11 @@ final class Comparison {
 
     void measure(Case each, List<String> brokers) {
         if (each instanceof Case.Load load) warmUp(load, brokers);
-        for (int round = 0; round < plan.rounds(each); round++) {
-            for (String broker : Plan.order(brokers, round)) run(each, broker, round);
-        }
+        for (int round = 0; round < plan.rounds(each); round++) round(each, brokers, round);
+    }
+
+    void round(Case each, List<String> brokers, int round) {
+        for (String broker : Plan.order(brokers, round)) run(each, broker, round);
     }
 
     /// A short run of each that does not count: the clients' code for this load gets compiled, too.

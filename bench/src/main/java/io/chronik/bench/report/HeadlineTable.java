@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public final class HeadlineTable {
     private static final String MORE = "more";
     private static final String LESS = "less";
-    private static final List<Row> ROWS = List.of(
+    static final List<Row> ROWS = List.of(
             row("produce, batches of 64 KiB: MiB/s", "produce-1024b-64kib-12p", Metric.MIB_PER_SECOND, MORE),
             row("its broker CPU, s per GiB", "produce-1024b-64kib-12p", Metric.CPU_PER_GIB, LESS),
             row("produce, batches of 16 KiB: MiB/s", "produce-1024b-16kib-12p", Metric.MIB_PER_SECOND, MORE),
@@ -37,7 +37,11 @@ public final class HeadlineTable {
         this.newestFirst = List.copyOf(newestFirst);
     }
 
-    private record Row(String title, String caseName, String metric, String better) {}
+    record Row(String title, String caseName, String metric, String better) {
+        boolean moreIsBetter() {
+            return better.equals(MORE);
+        }
+    }
 
     private static Row row(String title, String caseName, String metric, String better) {
         return new Row(title, caseName, metric, better);
