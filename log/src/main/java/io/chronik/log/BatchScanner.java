@@ -13,6 +13,8 @@ final class BatchScanner {
     /// Fewer zeros than these prove nothing.
     private static final int MIN_ZEROS = 8;
 
+    private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096);
+
     private static final ThreadLocal<ByteBuffer> WINDOW =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(WINDOW_BYTES));
 
@@ -66,6 +68,8 @@ final class BatchScanner {
     /// none.
     int findBatch(int from, long minBaseOffset) throws IOException {
         for (int position = from; position <= end - BatchHeader.SIZE; position++) {
+            // No header is all zeros, and a file may go on with megabytes of them.
+            position = Math.max(position, zerosEnd(position, end) - BatchHeader.SIZE);
             if (headerAt(position)
                     && BatchHeader.baseOffset(window, at(position)) >= minBaseOffset
                     && BatchHeader.baseOffset(window, at(position)) - minBaseOffset <= Integer.MAX_VALUE
@@ -82,7 +86,7 @@ final class BatchScanner {
         int sector = from;
         while (sector < to) {
             int sectorEnd = Math.min(to, (sector / SECTOR_BYTES + 1) * SECTOR_BYTES);
-            if (sectorEnd - sector >= MIN_ZEROS && isZero(sector, sectorEnd)) return true;
+            if (sectorEnd - sector >= MIN_ZEROS && zerosEnd(sector, sectorEnd) == sectorEnd) return true;
             sector = sectorEnd;
         }
         return false;
@@ -96,13 +100,17 @@ final class BatchScanner {
                 && BatchHeader.sizeBytes(window, at(position)) > end - position;
     }
 
-    /// Whether [from, to) holds nothing but zeros.
-    private boolean isZero(int from, int to) throws IOException {
-        for (int position = from; position < to; position++) {
+    /// Where in [from, to) the first byte is that is not zero; `to` when there is none.
+    int zerosEnd(int from, int to) throws IOException {
+        for (int position = from; position < to; ) {
             load(position, 1);
-            if (window.get(at(position)) != 0) return false;
+            if (window.get(at(position)) != 0) return position;
+            int count = Math.min(Math.min(to - position, window.limit() - at(position)), ZEROS.limit());
+            int other = window.slice(at(position), count).mismatch(ZEROS.slice(0, count));
+            if (other >= 0) return position + other;
+            position += count;
         }
-        return true;
+        return to;
     }
 
     /// Makes [position, position + count) part of the window.

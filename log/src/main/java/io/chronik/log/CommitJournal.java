@@ -115,8 +115,8 @@ final class CommitJournal implements AutoCloseable {
     // ---- Making it ----
 
     /// What a process before this one has journaled is durable in the logs' files: it is never to be replayed again.
-    synchronized void forgetReplayed() throws IOException {
-        if (disk.exists(path())) open(JournalReplay.lastSequence(disk, path()));
+    synchronized void forgetReplayed(long lastSequence) throws IOException {
+        if (disk.exists(path())) open(lastSequence);
     }
 
     /// Whether rounds can be written. Who asks first has the file made meanwhile.
@@ -134,8 +134,9 @@ final class CommitJournal implements AutoCloseable {
 
     private void make() {
         try {
-            if (!disk.exists(path())) writeZeros();
-            long lastSequence = JournalReplay.lastSequence(disk, path());
+            boolean found = disk.exists(path());
+            if (!found) writeZeros();
+            long lastSequence = found ? JournalReplay.lastSequence(disk, path()) : 0;
             synchronized (this) {
                 if (state == State.BEING_MADE) open(lastSequence);
             }
@@ -310,7 +311,7 @@ final class CommitJournal implements AutoCloseable {
 
     private void syncFiles(Half full) {
         try {
-            segmentSync.sync(full.unsynced.keySet());
+            segmentSync.sync(full.unsynced);
             synchronized (this) {
                 onFilesSynced(full);
             }
@@ -355,7 +356,7 @@ final class CommitJournal implements AutoCloseable {
     private void reset() throws IOException {
         awaitSyncing();
         if (state != State.READY) return;
-        segmentSync.sync(halves[active].unsynced.keySet());
+        segmentSync.sync(halves[active].unsynced);
         onFilesSynced(halves[active]);
         writeReset();
     }

@@ -62,6 +62,11 @@ public interface Disk {
         return Optional.empty();
     }
 
+    /// For files below `directory`. Throws where there are none, and says why.
+    default DirectWrites directWrites(Path directory) throws IOException {
+        throw new IOException("this disk has no direct writes");
+    }
+
     /// Lets the operating system forget what it holds in memory of [from, to) of the file at `path`. A hint: what is
     /// read or written does not change, and where there is no such call nothing happens.
     default void dropCached(Path path, long from, long to) throws IOException {}

@@ -14,12 +14,16 @@ final class DiskRoom {
 
     private static final long ASK_AFTER_BYTES = 16L << 20;
 
+    private static final long AMPLE_BYTES = 1L << 30;
+
     private final Disk disk;
     private final Path directory;
     private final long keptBytes;
 
     /// May be written before the disk is asked again.
     private final AtomicLong grantedBytes = new AtomicLong();
+
+    private volatile boolean ample = true;
 
     private DiskRoom(Disk disk, Path directory, long keptBytes) {
         this.disk = disk;
@@ -41,10 +45,16 @@ final class DiskRoom {
         // Some file systems do not tell their size: those are full when they say so.
         if (keptBytes == 0 || grantedBytes.addAndGet(-bytes) >= 0) return;
         long left = usableBytes() - keptBytes - bytes;
+        ample = left >= AMPLE_BYTES;
         // Others write to the disk, too.
         grantedBytes.set(Math.clamp(left / 2, 0, ASK_AFTER_BYTES));
         if (left < 0)
             throw new DiskFull("the disk is full, but for what the node itself needs (" + keptBytes + " bytes)");
+    }
+
+    /// Whether files may take blocks ahead of their records, and nobody misses them.
+    boolean isAmple() {
+        return ample;
     }
 
     private long usableBytes() {

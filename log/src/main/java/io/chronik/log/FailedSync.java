@@ -17,7 +17,7 @@ final class FailedSync extends IOException {
         super(cause.getMessage(), cause);
     }
 
-    static void check(Sync sync) throws IOException {
+    static void check(Sync sync) throws FailedSync {
         try {
             sync.run();
         } catch (FailedSync failed) {

@@ -121,7 +121,9 @@ public final class FileDisk implements Disk {
 
     @Override
     public long usableBytes(Path path) throws IOException {
-        return Files.getFileStore(path).getUsableSpace();
+        // One call, where a file store reads the table of mounts; but it says 0 for any error, too.
+        long usable = path.toFile().getUsableSpace();
+        return usable > 0 ? usable : Files.getFileStore(path).getUsableSpace();
     }
 
     @Override
@@ -132,6 +134,11 @@ public final class FileDisk implements Disk {
     @Override
     public Optional<FileSystemSync> fileSystemSync(Path directory) {
         return LinuxSyncFs.of(directory);
+    }
+
+    @Override
+    public DirectWrites directWrites(Path directory) throws IOException {
+        return LinuxDirectWrites.of(directory);
     }
 
     /// Through a descriptor of its own: a FileChannel does not tell its.

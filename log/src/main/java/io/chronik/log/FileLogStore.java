@@ -77,9 +77,18 @@ public final class FileLogStore implements LogStore {
                 failure,
                 listener::onSyncFailed);
         boolean foundDurable = startedClean || recoverFiles(journal);
+        DiskRoom room = DiskRoom.of(disk, dataDir);
+        DirectTails tails = new DirectTails(
+                disk,
+                dataDir,
+                room,
+                TailLimits.of(options.tailBytes()),
+                threads.background("log-tails"),
+                failure,
+                listener::onSyncFailed);
         this.services = new LogServices(
                 disk,
-                DiskRoom.of(disk, dataDir),
+                room,
                 new OpenFiles(disk, options.maxOpenFiles(), sweep -> background.after(options.idleFileMs(), sweep)),
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, partitions),
@@ -88,6 +97,7 @@ public final class FileLogStore implements LogStore {
                 options,
                 foundDurable,
                 journal,
+                tails,
                 failure,
                 listener::onSyncFailed);
         this.syncer = threads.syncer(
@@ -142,13 +152,14 @@ public final class FileLogStore implements LogStore {
         Path partitions = dataDir.resolve(PARTITIONS);
         boolean empty = disk.list(partitions).isEmpty();
         Optional<Disk.FileSystemSync> fileSystem = empty ? Optional.empty() : disk.fileSystemSync(dataDir);
-        JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, fileSystem.isEmpty());
+        long lastSequence =
+                JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, fileSystem.isEmpty());
         if (fileSystem.isPresent()) {
             try (Disk.FileSystemSync all = fileSystem.get()) {
                 all.sync();
             }
         }
-        journal.forgetReplayed();
+        journal.forgetReplayed(lastSequence);
         return empty || fileSystem.isPresent();
     }
 
@@ -328,6 +339,7 @@ public final class FileLogStore implements LogStore {
     @Override
     public void close() {
         syncer.close();
+        services.tails().close();
         background.close();
         writeHighWatermarks();
         try {

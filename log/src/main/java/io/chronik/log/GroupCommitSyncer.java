@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 public final class GroupCommitSyncer implements DiskSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitSyncer.class);
 
+    /// Asking for [ShortTurns] takes some tens of milliseconds, which no start shall wait for.
+    private static final int ROUNDS_UNTIL_BUSY = 1_000;
+
     private final SyncRound round;
     private final Listener listener;
     private final Thread thread;
@@ -30,6 +33,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
 
     private volatile boolean closing;
     private volatile boolean failed;
+    private long rounds;
 
     GroupCommitSyncer(SyncRound round, ThreadFactory threadFactory, Listener listener) {
         this.round = round;
@@ -74,6 +78,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
             round.sync(tasks);
             for (int i = 0; i < clients.size(); i++) clients.get(i).onSynced(tasks.get(i));
             listener.onRound(clients.size(), bytes, System.nanoTime() - beginNs);
+            if (++rounds == ROUNDS_UNTIL_BUSY) ShortTurns.ask();
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
         }

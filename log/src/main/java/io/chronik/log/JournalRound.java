@@ -1,7 +1,6 @@
 package io.chronik.log;
 
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,20 +27,14 @@ record JournalRound(long session, long sequence, long neededFrom, int sizeBytes,
     private static final int CRC_AT = 32;
     private static final int NEEDED_FROM_AT = 36;
     private static final int ENTRY_BYTES = 36;
+    private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
     JournalRound {
         entries = List.copyOf(entries);
     }
 
     /// A part: `bytes` bytes of a segment's file from `position` on, which are at `dataAt` of the round.
-    record Entry(Uuid topicId, int partition, long segmentBase, int position, int bytes, int dataAt) {
-        Path fileIn(Path partitions) {
-            return PartitionDirectory.segment(
-                    partitions.resolve(PartitionDirectory.name(topicId, partition)),
-                    segmentBase,
-                    PartitionDirectory.LOG_SUFFIX);
-        }
-    }
+    record Entry(Uuid topicId, int partition, long segmentBase, int position, int bytes, int dataAt) {}
 
     /// In whole pages, of a round with so many parts that have so many bytes together.
     static long sizeBytes(int parts, long bytes) {
@@ -69,7 +62,7 @@ record JournalRound(long session, long sequence, long neededFrom, int sizeBytes,
     static void finish(ByteBuffer buffer) {
         int end = buffer.position();
         int size = (int) sizeBytes(0, end - HEADER_BYTES);
-        while (buffer.position() < size) buffer.put((byte) 0);
+        buffer.put(ZEROS, 0, size - end);
         buffer.flip();
         buffer.putInt(SIZE_AT, size);
         buffer.putInt(CRC_AT, checksum(buffer, size));

@@ -29,6 +29,10 @@ final class LinuxCalls {
     /// The same on x86 and ARM, which O_DIRECTORY is not.
     private static final int READ_ONLY = 0x80000; // O_RDONLY | O_CLOEXEC
 
+    private static final String PROCESSOR = System.getProperty("os.arch", "");
+    private static final int WRITE_ONLY = 0x80001; // O_WRONLY | O_CLOEXEC
+    private static final int DIRECT_ON_X86 = 0x4000;
+    private static final int DIRECT_ON_ARM = 0x10000;
     private static final int EINTR = 4;
     private static final int MAX_TEXT_BYTES = 1_000;
     private static final int POSIX_FADV_DONTNEED = 4;
@@ -51,6 +55,44 @@ final class LinuxCalls {
     /// Empty where the platform does not have them or does not let us: not Linux, or forbidden by a sandbox.
     static Optional<LinuxCalls> here() {
         return Linked.CALLS;
+    }
+
+    /// Calls of the kernel that are made by their number, as the C library has no function for most of them.
+    enum Numbered {
+        MADVISE(28, 233),
+        FALLOCATE(285, 47),
+        IO_SETUP(206, 0),
+        IO_DESTROY(207, 1),
+        IO_SUBMIT(209, 2),
+        IO_GETEVENTS(208, 4),
+        SCHED_SETATTR(314, 274),
+        SCHED_GETATTR(315, 275);
+
+        private final int onX86;
+        private final int onArm;
+
+        Numbered(int onX86, int onArm) {
+            this.onX86 = onX86;
+            this.onArm = onArm;
+        }
+    }
+
+    /// For a node that is busy, and linked when it is: no start waits for it.
+    private static final class Later {
+        static final MethodHandle SYSCALL = link(
+                "syscall",
+                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+                ERRNO,
+                Linker.Option.firstVariadicArg(1));
+        static final MethodHandle ALLOCATE =
+                link("aligned_alloc", FunctionDescriptor.of(ADDRESS, JAVA_LONG, JAVA_LONG));
+        static final MethodHandle FREE = link("free", FunctionDescriptor.ofVoid(ADDRESS));
+
+        @SuppressWarnings("restricted") // As the others.
+        private static MethodHandle link(String name, FunctionDescriptor signature, Linker.Option... options) {
+            Linker linker = Linker.nativeLinker();
+            return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, options);
+        }
     }
 
     private static final class Linked {
@@ -93,9 +135,23 @@ final class LinuxCalls {
 
     /// What the C library says for an errno, in the language of the process: as Java puts it into its exceptions.
     String errorText(int number) {
+        return ((MemorySegment) invoke(strerror, number)).getString(0, TEXT);
+    }
+
+    /// Memory that takes none before it is touched, unlike Java's. It is freed when nothing refers to it.
+    @SuppressWarnings("restricted") // It has that size.
+    MemorySegment allocate(long bytes, long alignment) throws IOException {
+        MemorySegment memory = (MemorySegment) invoke(Later.ALLOCATE, alignment, bytes);
+        if (memory.address() == 0) throw new IOException("no memory for " + bytes + " bytes");
+        return memory.reinterpret(bytes, Arena.ofAuto(), unused -> {
+            var _ = invoke(Later.FREE, unused);
+        });
+    }
+
+    /// For what is rare, and has no errno.
+    private static Object invoke(MethodHandle function, Object... arguments) {
         try {
-            MemorySegment text = (MemorySegment) strerror.invokeExact(number);
-            return text.getString(0, TEXT);
+            return function.invokeWithArguments(arguments);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -105,9 +161,26 @@ final class LinuxCalls {
 
     /// To read, a file or a directory.
     int open(Path path) throws IOException {
+        return open(path, READ_ONLY);
+    }
+
+    /// To write past the page cache.
+    int openDirect(Path path) throws IOException {
+        return open(path, WRITE_ONLY | ofProcessor(DIRECT_ON_X86, DIRECT_ON_ARM));
+    }
+
+    private static int ofProcessor(int onX86, int onArm) throws IOException {
+        return switch (PROCESSOR) {
+            case "amd64" -> onX86;
+            case "aarch64" -> onArm;
+            default -> throw new IOException("not made for " + PROCESSOR);
+        };
+    }
+
+    private int open(Path path, int flags) throws IOException {
         return call("open", path, state -> {
             try (Arena arena = Arena.ofConfined()) {
-                return (int) open.invokeExact(state, arena.allocateFrom(path.toString(), TEXT), READ_ONLY);
+                return (int) open.invokeExact(state, arena.allocateFrom(path.toString(), TEXT), flags);
             }
         });
     }
@@ -133,6 +206,13 @@ final class LinuxCalls {
 
     private interface Call {
         int run(MemorySegment state) throws Throwable;
+    }
+
+    /// A fifth argument is 0. `path` is what it is about.
+    int call(Numbered which, Path path, long first, long second, long third, long fourth) throws IOException {
+        long number = ofProcessor(which.onX86, which.onArm);
+        return call(which.name(), path, state ->
+                (int) (long) Later.SYSCALL.invokeExact(state, number, first, second, third, fourth, 0L));
     }
 
     private static int call(String name, Path path, Call call) throws IOException {

@@ -46,8 +46,12 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
 
     private static Optional<String> whyNot(Path directory) throws IOException {
         if (!System.getProperty("os.name", "").equals("Linux")) return Optional.of("there is no syncfs");
-        String fileSystem = WriteBackReports.fileSystem(Files.readAllLines(MOUNTS), directory.toRealPath());
-        return WriteBackReports.whyNot(System.getProperty("os.version", ""), fileSystem);
+        return WriteBackReports.whyNot(System.getProperty("os.version", ""), fileSystemOf(directory));
+    }
+
+    /// Its type.
+    static String fileSystemOf(Path directory) throws IOException {
+        return WriteBackReports.fileSystem(Files.readAllLines(MOUNTS), directory.toRealPath());
     }
 
     /// Said once, although several ask.

@@ -6,22 +6,18 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The segments of one log, and their files. Only the last one grows; when it is complete the next append begins
 /// another. On the owner's lane; files are deleted in the background.
 final class LogSegments {
-    private static final Logger LOG = LoggerFactory.getLogger(LogSegments.class);
 
     private final LogHome home;
     private final SegmentIndexes indexes;
     private final FailedAppends failedAppends;
     private final UnsyncedFiles unsynced = new UnsyncedFiles();
-    private final UnreadPages unread = new UnreadPages();
+    private final LogCaching caching;
     private final Runnable onRolled;
 
     /// Ascending, immutable; replaced when one is added or removed.
@@ -41,6 +37,7 @@ final class LogSegments {
         this.home = home;
         this.indexes = home.indexes();
         this.failedAppends = new FailedAppends(home);
+        this.caching = new LogCaching(home);
         this.all = found;
         this.rolled = rolled;
         this.sealedBytes = sizeOfSealed();
@@ -79,7 +76,7 @@ final class LogSegments {
     }
 
     UnreadPages unread() {
-        return unread;
+        return caching.unread();
     }
 
     long layout() {
@@ -165,6 +162,7 @@ final class LogSegments {
 
     /// Completes the last segment. The next one is created by the next append.
     void roll() {
+        endTail();
         Segment last = all.getLast();
         if (last.isOpen()) {
             SegmentIndex complete = last.seal();
@@ -185,22 +183,15 @@ final class LogSegments {
     }
 
     /// What was synced need neither be open nor, when nobody reads it, in memory.
-    void onSynced(LogSyncTask done) {
+    void onSynced(LogSyncTask done, LogSettings settings, long nowMs) {
         unsynced.onSynced(done.endOffset());
-        if (done.segments().isEmpty()) return;
-        Segment last = done.segments().getLast();
-        Optional<UnreadPages.Part> part = unread.onDurable(last.baseOffset(), last.fileSyncedTo());
-        if (part.isPresent()) dropCached(last, part.get());
+        caching.onSynced(done, settings, nowMs);
     }
 
-    private void dropCached(Segment segment, UnreadPages.Part part) {
-        home.services().background().execute(() -> {
-            try {
-                home.disk().dropCached(segment.file().path(), part.from(), part.to());
-            } catch (IOException e) {
-                LOG.atDebug().addKeyValue("partition", home.id()).setCause(e).log("page cache not dropped");
-            }
-        });
+    /// The file of the last one has all of its batches, and nothing behind them.
+    void endTail() {
+        Segment last = last();
+        if (last != null) home.services().tails().end(last.file());
     }
 
     // ---- Losing segments ----
@@ -270,6 +261,7 @@ final class LogSegments {
     /// Cuts everything at and above `newEndOffset`, and the whole batch that it is in; durable when it returns. Returns
     /// where the log ends then.
     long cut(long newEndOffset) throws IOException {
+        endTail();
         List<Segment> kept = new ArrayList<>(all);
         long endOffset = newEndOffset;
         // The newest first: a crash must not leave a log that begins behind what was cut.
@@ -316,6 +308,7 @@ final class LogSegments {
 
     /// Deletes all of them.
     void clear() throws IOException {
+        endTail();
         for (Segment segment : all) {
             onDeleted(segment);
             home.attempt("segment not deleted", () -> deleteFiles(segment));
@@ -334,6 +327,7 @@ final class LogSegments {
 
     /// Closes the files as soon as nobody uses them.
     void retire() {
+        endTail();
         unsynced.releaseAll();
         for (Segment segment : all) {
             segment.file().retire();

@@ -20,6 +20,7 @@ record LogServices(
         LogStoreOptions options,
         boolean foundDurable,
         CommitJournal journal,
+        DirectTails tails,
         AtomicReference<Throwable> failure,
         Consumer<Throwable> onSyncFailed) {
     /// A sync that failed outside of the syncer's rounds: nobody else would tell, since its caller sees a log that

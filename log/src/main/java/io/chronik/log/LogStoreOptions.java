@@ -7,7 +7,8 @@ package io.chronik.log;
 /// producer id is forgotten `producerIdExpirationMs` after its last append (`producer.id.expiration.ms`), or when a
 /// partition knows more than `maxProducersPerPartition`; `syncThreads` sync the files of one round; at most
 /// `recoveryThreads` partitions are recovered at once; recovery has to read at most about `checkpointBytes` of each
-/// partition after a crash; each half of the [CommitJournal] has `journalHalfBytes`, and where that is 0 there is none.
+/// partition after a crash; each half of the [CommitJournal] has `journalHalfBytes`, and where that is 0 there is none;
+/// all [DirectTails] together hold `tailBytes` at most.
 public record LogStoreOptions(
         int maxOpenFiles,
         long indexCacheBytes,
@@ -18,11 +19,23 @@ public record LogStoreOptions(
         long checkpointBytes,
         long quarantineMs,
         long idleFileMs,
-        int journalHalfBytes) {
+        int journalHalfBytes,
+        int tailBytes) {
     public static LogStoreOptions defaults() {
         long day = 24L * 60 * 60 * 1000;
+        int tailBytes = (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
         return new LogStoreOptions(
-                OpenFilesLimit.ofThisProcess(), 32L << 20, day, 10_000, 4, 2, 32L << 20, day, 5_000, 32 << 20);
+                OpenFilesLimit.ofThisProcess(),
+                32L << 20,
+                day,
+                10_000,
+                4,
+                2,
+                32L << 20,
+                day,
+                5_000,
+                32 << 20,
+                tailBytes);
     }
 
     public LogStoreOptions withProducerIdExpirationMs(long changed) {
@@ -36,7 +49,8 @@ public record LogStoreOptions(
                 checkpointBytes,
                 quarantineMs,
                 idleFileMs,
-                journalHalfBytes);
+                journalHalfBytes,
+                tailBytes);
     }
 
     public LogStoreOptions withJournalHalfBytes(int changed) {
@@ -50,7 +64,24 @@ public record LogStoreOptions(
                 checkpointBytes,
                 quarantineMs,
                 idleFileMs,
-                changed);
+                changed,
+                tailBytes);
+    }
+
+    /// Without them every log is written through the page cache.
+    public LogStoreOptions withTails(boolean wanted) {
+        return new LogStoreOptions(
+                maxOpenFiles,
+                indexCacheBytes,
+                producerIdExpirationMs,
+                maxProducersPerPartition,
+                syncThreads,
+                recoveryThreads,
+                checkpointBytes,
+                quarantineMs,
+                idleFileMs,
+                journalHalfBytes,
+                wanted ? tailBytes : 0);
     }
 
     /// For a log that is alone.
@@ -65,6 +96,7 @@ public record LogStoreOptions(
                 checkpointBytes,
                 quarantineMs,
                 idleFileMs,
+                0,
                 0);
     }
 }

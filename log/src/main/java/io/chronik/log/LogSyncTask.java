@@ -44,6 +44,7 @@ record LogSyncTask(
     @Override
     public void beforeFileSystemSync() throws IOException {
         checkNoFailure();
+        if (!segments.isEmpty()) segments.getLast().file().writeOutTo(end.position());
         if (hasNewNames()) home.directory().complete();
     }
 

@@ -22,6 +22,7 @@ final class SegmentFile {
     private final AtomicInteger users = new AtomicInteger(CLOSED);
 
     private final Object syncing = new Object();
+    private final Object endingTail = new Object();
     private volatile boolean recentlyUsed;
     private volatile boolean retired;
 
@@ -29,6 +30,8 @@ final class SegmentFile {
     private volatile boolean replaced;
     private @Nullable DiskFile file;
 
+    /// Stands for `file` as long as it is there, and keeps it open.
+    private volatile @Nullable DirectTail tail;
     /// Where its newest batches begin.
     private volatile @Nullable RecentBatches recent;
 
@@ -56,6 +59,8 @@ final class SegmentFile {
                 openFiles.open(this, create);
             } else if (users.compareAndSet(count, count + 1)) {
                 recentlyUsed = true;
+                DirectTail held = tail;
+                if (held != null) return held;
                 DiskFile open = file;
                 if (open == null) throw new IllegalStateException("open without a file: " + path);
                 return open;
@@ -91,6 +96,47 @@ final class SegmentFile {
             failure.compareAndSet(null, e);
             throw e;
         }
+    }
+
+    /// Before a sync of the whole file system that is to cover what is below `position`.
+    void writeOutTo(long position) throws IOException {
+        DirectTail held = tail;
+        if (held != null) held.writeOutTo(position);
+    }
+
+    @Nullable
+    DirectTail tail() {
+        return tail;
+    }
+
+    interface TailMaker {
+        DirectTail of(DiskFile cached) throws IOException;
+    }
+
+    interface TailEnder {
+        void end(DirectTail tail) throws FailedSync;
+    }
+
+    /// For the log's owner. Who has acquired the file before knows of no byte that the tail is going to hold.
+    void beginTail(TailMaker maker) throws IOException {
+        DiskFile cached = acquire();
+        try {
+            tail = maker.of(cached);
+        } catch (IOException e) {
+            release();
+            throw e;
+        }
+    }
+
+    /// There is none when this returns, whoever has ended it.
+    void endTail(TailEnder ender) throws FailedSync {
+        synchronized (endingTail) {
+            DirectTail held = tail;
+            if (held == null) return;
+            ender.end(held);
+            tail = null;
+        }
+        release();
     }
 
     /// A batch was written at `position`. For the log's owner, who has acquired the file: it is not closed meanwhile.

@@ -234,7 +234,8 @@ final class SegmentRecovery {
             segment.skipTo(scanner.end(), expectedOffset);
             return true;
         }
-        LOG.atWarn()
+        // Every log that had a direct tail ends with zeros.
+        (last && scanner.zerosEnd(goodEnd, scanner.end()) == scanner.end() ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("segment", file.path())
                 .addKeyValue("fromPosition", goodEnd)
                 .addKeyValue("endPosition", scanner.end())

@@ -2,7 +2,7 @@ package io.chronik.log;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -32,11 +32,13 @@ final class SegmentSync implements AutoCloseable {
         this.failure = failure;
     }
 
-    void sync(Collection<Segment> segments) throws IOException {
+    /// Each at least up to its position.
+    void sync(Map<Segment, Integer> segments) throws IOException {
         if (segments.size() >= MANY && fileSystem().isPresent()) {
+            for (var upTo : segments.entrySet()) upTo.getKey().file().writeOutTo(upTo.getValue());
             syncAll(fileSystem().get());
         } else {
-            for (Segment segment : segments) segment.file().sync(failure);
+            for (Segment segment : segments.keySet()) segment.file().sync(failure);
         }
     }
 

@@ -200,7 +200,7 @@ final class SegmentedLog implements PartitionLog {
     public void onSynced(SyncTask task) {
         LogSyncTask done = (LogSyncTask) task;
         if (!synced.onSynced(done)) return;
-        segments.onSynced(done);
+        segments.onSynced(done, settings, lastAppendMs);
         publish();
         checkpoints.onDurable(done.endOffset());
         if (checkpoints.isDue(writtenBytes, lastAppendMs)) requestCheckpoint();
@@ -221,6 +221,7 @@ final class SegmentedLog implements PartitionLog {
     public void configure(LogSettings changed) {
         boolean stricter = settings.durability() == Durability.PAGE_CACHE && changed.durability() == Durability.FSYNC;
         if (stricter) onSynced(synced.syncNow(view));
+        if (changed.durability() == Durability.PAGE_CACHE) segments.endTail();
         settings = changed;
         home.indexes().configure(changed.segment().indexIntervalBytes());
         publish();

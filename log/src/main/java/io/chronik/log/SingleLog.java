@@ -34,6 +34,7 @@ public final class SingleLog {
                     options,
                     false,
                     noJournal(disk, directory, background, failure),
+                    DirectTails.none(disk, directory, background),
                     failure,
                     cause -> failure.compareAndSet(null, cause));
             PartitionDirectory own = new PartitionDirectory(disk, services.partitions(), directory, id);

@@ -27,6 +27,11 @@ final class UnreadPages {
         if (!read) read = true;
     }
 
+    /// Since the last [#onDurable].
+    boolean isRead() {
+        return read;
+    }
+
     /// The segment that begins at `baseOffset` is durable up to `position`: what may be dropped now.
     Optional<Part> onDurable(long baseOffset, int position) {
         int end = (position - KEPT_BYTES) / STEP_BYTES * STEP_BYTES;

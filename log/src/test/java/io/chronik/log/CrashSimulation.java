@@ -88,7 +88,7 @@ final class CrashSimulation {
         public void close() {}
     }
 
-    CrashSimulation(long seed) {
+    private CrashSimulation(long seed) {
         this.seed = seed;
         this.random = new Random(seed);
         this.settings = TestSettings.segmentBytes(7000 + random.nextInt(8000));
@@ -96,6 +96,7 @@ final class CrashSimulation {
         LogStoreOptions d = LogStoreOptions.defaults();
         this.logs = new TestLogs(disk, DATA)
                 .with(journalThread)
+                .with(tailLimits())
                 .with(new LogStoreOptions(
                         2,
                         300,
@@ -106,21 +107,35 @@ final class CrashSimulation {
                         300 + random.nextInt(5000),
                         d.quarantineMs(),
                         d.idleFileMs(),
-                        journalHalfBytes));
+                        journalHalfBytes,
+                        0));
         this.togetherPercent = random.nextInt(3) * 30;
         this.journaledPercent = random.nextInt(4) * 30;
         this.calmPercent = random.nextInt(3) * 49;
         disk.createDirectories(DATA.resolve("partitions"));
     }
 
+    /// A third of the seeds has no direct tails; of the others some have too little memory for all logs.
+    private TailLimits tailLimits() {
+        if (seed % 3 == 2) return TailLimits.of(0);
+        int block = SimulatedDirectWrites.SECTOR_BYTES;
+        int chunks = 4 + random.nextInt(40);
+        int aheadBytes = block * (1 + random.nextInt(16));
+        return new TailLimits(block, 2 * block, chunks, aheadBytes, 1 + random.nextInt(800), 0, random.nextInt(200));
+    }
+
+    static void run(long seed) {
+        new CrashSimulation(seed).run();
+    }
+
     public static void main(String[] arguments) {
         long first = Long.parseLong(arguments[0]);
         long count = Long.parseLong(arguments[1]);
-        for (long seed = first; seed < first + count; seed++) new CrashSimulation(seed).run();
+        for (long seed = first; seed < first + count; seed++) run(seed);
         System.out.println(count + " seeds passed");
     }
 
-    void run() {
+    private void run() {
         try {
             for (int i = 1 + random.nextInt(MAX_LOGS); i > 0; i--) {
                 TopicIdPartition id = new TopicIdPartition(new Uuid(7, i), new TopicPartition("orders", i));
@@ -144,7 +159,9 @@ final class CrashSimulation {
         nowMs += random.nextInt(50);
         int dice = random.nextInt(1000);
         if (dice >= 910 && random.nextInt(100) < calmPercent) dice = random.nextInt(910);
-        if (dice < 600) log.append(random.nextInt(3), nowMs);
+        if (dice < 580) log.append(random.nextInt(3), nowMs);
+        else if (dice < 595) log.read();
+        else if (dice < 600) syncWithFailingDirectWrites();
         else if (dice < 780) sync(List.of());
         else if (dice < 800) syncWhileAppending();
         else if (dice < 820) log.duplicate();
@@ -164,6 +181,7 @@ final class CrashSimulation {
     private void sweepSometimes() {
         for (int i = random.nextInt(4); i > 1; i--) logs.services().openFiles().sweep();
         if (random.nextInt(4) == 0) journalThread.runPending();
+        if (random.nextInt(20) == 0) logs.runTailWork();
         if (random.nextInt(100) == 0) {
             journalThread.runPending();
             journalThread.runDelayed();
@@ -200,6 +218,15 @@ final class CrashSimulation {
 
     private void syncWhileAppending() throws IOException {
         sync(List.of(() -> any().append(0, nowMs), () -> any().append(1, nowMs)));
+    }
+
+    private void syncWithFailingDirectWrites() throws IOException {
+        disk.faults((operation, path) -> {
+            if (operation == SimulatedDisk.Operation.WRITE_DIRECTLY && random.nextBoolean())
+                throw new IOException("Invalid argument");
+        });
+        sync(List.of());
+        disk.faults(SimulatedDisk.Faults.NONE);
     }
 
     private void truncate(SimulatedLog log) {

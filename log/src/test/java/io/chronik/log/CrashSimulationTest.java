@@ -3,10 +3,10 @@ package io.chronik.log;
 import org.junit.jupiter.api.Test;
 
 class CrashSimulationTest {
-    private static final int SEEDS = Integer.getInteger("chronik.log.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("chronik.log.seeds", 300);
 
     @Test
     void keepsEverythingDurableThroughCrashes() {
-        for (int seed = 0; seed < SEEDS; seed++) new CrashSimulation(seed).run();
+        for (int seed = 0; seed < SEEDS; seed++) CrashSimulation.run(seed);
     }
 }

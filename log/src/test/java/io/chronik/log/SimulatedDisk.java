@@ -47,6 +47,7 @@ public final class SimulatedDisk implements Disk {
     public enum Operation {
         READ,
         WRITE,
+        WRITE_DIRECTLY,
         SYNC,
         CREATE,
         TRUNCATE,
@@ -370,6 +371,11 @@ public final class SimulatedDisk implements Disk {
             @Override
             public void close() {}
         });
+    }
+
+    @Override
+    public DirectWrites directWrites(Path directory) {
+        return new SimulatedDirectWrites(this, (operation, path) -> faults.before(operation, path));
     }
 
     /// What was dropped, `name from-to`, in order. Bytes that are not durable yet may not be.

@@ -192,18 +192,23 @@ final class SimulatedLog {
         check(view.endOffset() >= durableEnd, "end " + view.endOffset() + " below durable " + durableEnd);
         while (end() > view.endOffset()) model.removeLast();
         check(view.endOffset() == Math.max(end(), startOffset), "end " + view.endOffset() + " is not a batch's end");
+        read();
+        durableEnd = end();
+        resetSequences();
+        duplicate();
+        compareLookups(view);
+    }
+
+    /// All that the model has.
+    void read() throws IOException {
         List<String> expected = new ArrayList<>();
         for (Entry entry : model) {
             for (int i = 0; i < entry.values.size(); i++) {
                 if (entry.endOffset() > startOffset) expected.add(entry.baseOffset + i + "=" + entry.values.get(i));
             }
         }
-        List<String> found = TestLogs.readAll(view, startOffset);
+        List<String> found = TestLogs.readAll(log.view(), startOffset);
         check(found.equals(expected), "records differ: " + found.size() + " found, " + expected.size() + " expected");
-        durableEnd = end();
-        resetSequences();
-        duplicate();
-        compareLookups(view);
     }
 
     private void compareLookups(LogView view) {

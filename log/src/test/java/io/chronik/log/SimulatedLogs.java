@@ -55,9 +55,9 @@ public final class SimulatedLogs {
                 sessionIds,
                 failure,
                 this::onSyncFailed);
-        JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, false);
+        long lastSequence = JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, false);
         disk.fileSystemSync(dataDir).orElseThrow().sync();
-        journal.forgetReplayed();
+        journal.forgetReplayed(lastSequence);
         this.services = new LogServices(
                 disk,
                 DiskRoom.all(disk, dataDir),
@@ -69,6 +69,7 @@ public final class SimulatedLogs {
                 options,
                 true,
                 journal,
+                DirectTails.none(disk, dataDir, new AtOnce()),
                 failure,
                 this::onSyncFailed);
         this.highWatermarks = HighWatermarks.open(disk, dataDir);

@@ -20,6 +20,8 @@ final class TestLogs {
     final List<Throwable> syncFailures = new ArrayList<>();
     private boolean foundDurable;
     private long sessions;
+    private TailLimits tailLimits = TailLimits.of(0);
+    private final List<Runnable> tailWork = new ArrayList<>();
     private LogServices services;
 
     /// Where the commit journal has its files synced: at once, unless a test wants to choose.
@@ -32,9 +34,12 @@ final class TestLogs {
     }
 
     private LogServices services(LogStoreOptions options) {
+        DiskRoom room = room();
+        tailWork.clear();
+        AtOnce whenAsked = new AtOnce((_, task) -> tailWork.add(task));
         return new LogServices(
                 disk,
-                room(),
+                room,
                 new OpenFiles(disk, options.maxOpenFiles(), sweep -> {}),
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, dataDir.resolve("partitions")),
@@ -50,6 +55,7 @@ final class TestLogs {
                         () -> ++sessions,
                         failure,
                         syncFailures::add),
+                new DirectTails(disk, dataDir, room, tailLimits, whenAsked, failure, syncFailures::add),
                 failure,
                 syncFailures::add);
     }
@@ -83,7 +89,8 @@ final class TestLogs {
                 checkpointBytes,
                 d.quarantineMs(),
                 idleFileMs,
-                d.journalHalfBytes());
+                d.journalHalfBytes(),
+                d.tailBytes());
     }
 
     TestLogs with(LogStoreOptions options) {
@@ -94,6 +101,19 @@ final class TestLogs {
     TestLogs with(LogThreads.Background background) {
         journalBackground = background;
         return this;
+    }
+
+    /// From the next process on.
+    TestLogs with(TailLimits limits) {
+        tailLimits = limits;
+        return this;
+    }
+
+    /// What direct tails have asked to be done later: a sweep, and writing out.
+    void runTailWork() {
+        List<Runnable> due = List.copyOf(tailWork);
+        tailWork.clear();
+        due.forEach(Runnable::run);
     }
 
     /// Whether what the last process left is made durable with one call before logs are opened.
@@ -118,9 +138,10 @@ final class TestLogs {
     /// As a new process, before it opens logs.
     void begin() throws IOException {
         services = services(services.options());
-        JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), dataDir.resolve("partitions"), !foundDurable);
+        long lastSequence = JournalReplay.run(
+                disk, dataDir.resolve(CommitJournal.FILE), dataDir.resolve("partitions"), !foundDurable);
         if (foundDurable) disk.fileSystemSync(dataDir).orElseThrow().sync();
-        services.journal().forgetReplayed();
+        services.journal().forgetReplayed(lastSequence);
     }
 
     SegmentedLog open(TopicIdPartition id, LogSettings settings) throws IOException {

@@ -48,7 +48,8 @@ record NodeGround(
                 new FileDisk(),
                 config.storage().directory(),
                 LogStoreOptions.defaults()
-                        .withProducerIdExpirationMs(config.storage().producerIdExpirationMs()),
+                        .withProducerIdExpirationMs(config.storage().producerIdExpirationMs())
+                        .withTails(config.storage().directWrites()),
                 new SyncListener(metrics, fatal)));
         if (!config.cluster().foundsAlone()) directory.directoryId();
         EventLoops loops = parts.opened(EventLoops.start(Runtime.getRuntime().availableProcessors()));

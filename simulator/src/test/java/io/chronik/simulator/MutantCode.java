@@ -48,8 +48,17 @@ final class MutantCode extends ClassLoader {
 
     /// What the seed finds, if anything.
     Optional<String> run(long seed) {
+        return run(Simulation.class.getName(), seed);
+    }
+
+    /// The same in the crash simulation of `log`.
+    Optional<String> runCrashes(long seed) {
+        return run("io.chronik.log.CrashSimulation", seed);
+    }
+
+    private Optional<String> run(String simulation, long seed) {
         try {
-            Method run = loadClass(Simulation.class.getName()).getDeclaredMethod("run", long.class);
+            Method run = loadClass(simulation).getDeclaredMethod("run", long.class);
             run.setAccessible(true);
             var _ = run.invoke(null, seed);
             return Optional.empty();

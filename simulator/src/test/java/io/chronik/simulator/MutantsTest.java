@@ -15,6 +15,9 @@ class MutantsTest {
     /// A change of the product changes what happens under a seed: then others have to find it.
     private static final int OTHER_SEEDS = Integer.getInteger("sim.mutant.seeds", 400);
 
+    /// Fewer than `CrashSimulationTest` sees pass without a mutant.
+    private static final int CRASH_SEEDS = 200;
+
     static List<Mutant> mutants() {
         return Mutants.ALL;
     }
@@ -32,5 +35,19 @@ class MutantsTest {
 
         // Then
         assertThat(found).isTrue();
+    }
+
+    static List<Mutant> tailMutants() {
+        return TailMutants.ALL;
+    }
+
+    @ParameterizedTest
+    @MethodSource("tailMutants")
+    void isFoundByCrashes(Mutant mutant) {
+        MutantCode code = MutantCode.of(mutant);
+
+        assertThat(LongStream.range(0, CRASH_SEEDS)
+                        .anyMatch(seed -> code.runCrashes(seed).isPresent()))
+                .isTrue();
     }
 }

@@ -276,7 +276,8 @@ final class SimulatedNode {
                     8 << 10,
                     1_000_000,
                     500,
-                    cluster.faults().journal() ? 256 << 10 : 0);
+                    cluster.faults().journal() ? 256 << 10 : 0,
+                    0);
         }
 
         SimulatedProcess process() {

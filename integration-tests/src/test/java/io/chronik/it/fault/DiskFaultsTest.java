@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.it.node.Clients;
-import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.wire.RawKafka;
@@ -197,11 +196,12 @@ class DiskFaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"tmpfs", "ext4"})
     void aFullDiskRefusesRecordsKeepsTheRestAndGoesOnWhenThereIsRoom(String kind) throws Exception {
-        SmallDisk disk = SmallDisk.mount(directory, kind, 48);
+        OwnDisk disk = OwnDisk.mount(directory, kind, 48);
         assumeTrue(disk.isMounted(), "needs root and " + kind);
         try (disk;
                 NodeProcess node = Nodes.quick(NodeProcess.in(disk.root().resolve("node")))) {
             // Given
+            Path reserve = Files.write(disk.root().resolve("reserve"), new byte[12 << 20]);
             node.set("offsets.topic.num.partitions", "1").start();
             assumeTrue(node.isChronik());
             Topic topic = createTopic(node);
@@ -214,7 +214,7 @@ class DiskFaultsTest {
                 assertThat(append(node, topic, "more", 3, 200_000)).isEmpty();
                 assertThatNothingIsLost(node, topic, acknowledged);
             }
-            disk.makeRoom();
+            Files.delete(reserve);
             if (node.isAlive()) {
                 node.kill();
             }
@@ -224,51 +224,6 @@ class DiskFaultsTest {
             assertThatNothingIsLost(node, topic, acknowledged);
             // The log itself may not have had room for it; what came before the disk was full is enough.
             assertThat(said).isNotEmpty();
-        }
-    }
-
-    /// A small file system of its own, with a file in it that can be deleted to make room.
-    private static final class SmallDisk implements AutoCloseable {
-        private final Path root;
-        private final boolean mounted;
-
-        private SmallDisk(Path root, boolean mounted) {
-            this.root = root;
-            this.mounted = mounted;
-        }
-
-        static SmallDisk mount(Path directory, String kind, int sizeMiB) throws Exception {
-            Path root = Files.createDirectories(directory.resolve("mount"));
-            Path image = directory.resolve("image");
-            String script = kind.equals("tmpfs")
-                    ? "mount -t tmpfs -o size=" + sizeMiB + "m tmpfs " + root
-                    : "truncate -s " + sizeMiB + "M " + image + " && mkfs.ext4 -q -F " + image + " && mount -o loop "
-                            + image + " " + root;
-            int exit = Command.run(Duration.ofSeconds(30), List.of("bash", "-c", script))
-                    .exitCode();
-            if (exit == 0) {
-                Files.write(root.resolve("reserve"), new byte[12 << 20]);
-            }
-            return new SmallDisk(root, exit == 0);
-        }
-
-        boolean isMounted() {
-            return mounted;
-        }
-
-        Path root() {
-            return root;
-        }
-
-        void makeRoom() throws Exception {
-            Files.delete(root.resolve("reserve"));
-        }
-
-        @Override
-        public void close() {
-            if (mounted) {
-                Command.run(Duration.ofSeconds(30), List.of("umount", "-l", root.toString()));
-            }
         }
     }
 }

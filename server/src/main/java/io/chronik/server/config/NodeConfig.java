@@ -49,7 +49,7 @@ public record NodeConfig(
             int maxFetchBytes,
             int maxDescribedPartitions) {}
 
-    public record Storage(Path directory, long retentionCheckMs, long producerIdExpirationMs) {}
+    public record Storage(Path directory, long retentionCheckMs, long producerIdExpirationMs, boolean directWrites) {}
 
     /// What new topics get. A replication factor of 0 means as many as there are nodes, at most 3.
     public record Topics(int partitions, int replicationFactor, boolean autoCreate, boolean deletable) {

@@ -117,7 +117,8 @@ public final class NodeConfigLoader {
         return new Storage(
                 path(directories.isEmpty() ? "" : directories.getFirst(), problems),
                 settings.longNumber("log.retention.check.interval.ms"),
-                settings.longNumber("producer.id.expiration.ms"));
+                settings.longNumber("producer.id.expiration.ms"),
+                settings.flag("chronik.direct.writes.enable"));
     }
 
     private static Path path(String text, List<String> problems) {

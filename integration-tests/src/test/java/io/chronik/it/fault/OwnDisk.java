@@ -1,0 +1,52 @@
+package io.chronik.it.fault;
+
+import io.chronik.it.node.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// A file system that is a test's own: in memory, or in the file `image`. Mounting needs root.
+record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseable {
+    /// `FS_IOC_SHUTDOWN` without a flush, and only on the loop device of the image.
+    private static final String POWER_CUT = """
+            import fcntl, os, struct, sys
+            root = os.open(sys.argv[1], os.O_RDONLY)
+            device = os.fstat(root).st_dev
+            with open(f"/sys/dev/block/{os.major(device)}:{os.minor(device)}/loop/backing_file") as name:
+                if not os.path.samefile(name.read().strip(), sys.argv[2]):
+                    sys.exit("another file system")
+            fcntl.ioctl(root, 0x8004587D, struct.pack("I", 2))
+            """;
+
+    static OwnDisk mount(Path directory, String kind, int sizeMiB) throws IOException {
+        Path root = Files.createDirectories(directory.resolve("mount"));
+        Path image = directory.resolve("image");
+        String script = kind.equals("tmpfs")
+                ? "mount -t tmpfs -o size=" + sizeMiB + "m tmpfs " + root
+                : "truncate -s " + sizeMiB + "M " + image + " && mkfs." + kind + " -q " + image + " && mount -o loop "
+                        + image + " " + root;
+        return new OwnDisk(root, image, run("bash", "-c", script).exitCode() == 0);
+    }
+
+    /// Nothing that the kernel has in memory reaches the device any more.
+    void cutPower() {
+        run("python3", "-c", POWER_CUT, root.toString(), image.toString()).expectSuccess();
+    }
+
+    /// When nobody uses it.
+    void mountAgain() {
+        run("umount", root.toString()).expectSuccess();
+        run("mount", "-o", "loop", image.toString(), root.toString()).expectSuccess();
+    }
+
+    private static Command.Result run(String... command) {
+        return Command.run(Duration.ofSeconds(60), List.of(command));
+    }
+
+    @Override
+    public void close() {
+        if (isMounted) run("umount", "-l", root.toString());
+    }
+}

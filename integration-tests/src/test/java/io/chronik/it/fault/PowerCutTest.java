@@ -1,0 +1,143 @@
+package io.chronik.it.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.chronik.it.node.Clients;
+import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Nodes;
+import io.chronik.it.wire.RawKafka;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Logs so busy that they are written past the page cache, on real file systems that lose their power, and under
+/// kill -9. `-Dit.cuts=N` (3) and `-Dit.seed=N` choose.
+@Tag("fault")
+class PowerCutTest {
+    private static final int CUTS = Integer.getInteger("it.cuts", 3);
+    private static final long SEED = Long.getLong("it.seed", System.nanoTime());
+    private static final int PARTITIONS = 2;
+    private static final int MAX_RECORD_BYTES = 100_000;
+
+    private final SplittableRandom random = new SplittableRandom(SEED);
+
+    /// The number that each record is made of.
+    private final Map<Place, Long> acknowledged = new ConcurrentHashMap<>();
+
+    private record Place(int partition, long offset) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ext4", "xfs"})
+    void whatBusyLogsHaveAcknowledgedIsThere(String kind, @TempDir Path directory) throws Exception {
+        OwnDisk disk = OwnDisk.mount(directory, kind, 2048 + 100 * CUTS);
+        assumeTrue(disk.isMounted(), "needs root and " + kind);
+        try (disk;
+                NodeProcess node = Nodes.quick(NodeProcess.in(directory.resolve("node")))) {
+            // Given
+            Path data = Files.createDirectory(disk.root().resolve("data"));
+            Files.createDirectories(node.directory());
+            Files.createSymbolicLink(node.dataDir(), data);
+            node.start();
+            assumeTrue(node.isChronik());
+            String topic;
+            try (RawKafka kafka = new RawKafka(node.port())) {
+                topic = kafka.createTopic("busy", PARTITIONS, Map.of("segment.bytes", "33554432"))
+                        .name();
+            }
+
+            // When: large rounds go to the files, small ones to the commit journal.
+            for (int cut = 0; cut < CUTS; cut++) {
+                boolean ofPower = cut % 3 != 2;
+                endUnderLoad(node, topic, cut % 2 == 0 ? 32 : 2, () -> {
+                    if (ofPower) disk.cutPower();
+                    node.kill();
+                });
+                if (ofPower) disk.mountAgain();
+                node.start();
+            }
+
+            // Then
+            System.out.println("power cuts: " + kind + ", seed " + SEED + ", " + acknowledged.size() + " acknowledged");
+            try (var consumer = Clients.byteConsumer(node)) {
+                Clients.readAll(consumer, topic, record -> {
+                    Place place = new Place(record.partition(), record.offset());
+                    Long number = acknowledged.get(place);
+                    if (number != null && Arrays.equals(record.value(), value(number))) acknowledged.remove(place);
+                });
+            }
+            assertThat(acknowledged.keySet())
+                    .as("lost or changed, seed " + SEED)
+                    .isEmpty();
+            assertThat(node.logLines()).noneMatch(line -> line.contains("through the page cache"));
+        }
+    }
+
+    private void endUnderLoad(NodeProcess node, String topic, int inFlight, Runnable end) throws InterruptedException {
+        int enough = acknowledged.size() + 700 + random.nextInt(300);
+        long first = random.nextLong();
+        KafkaProducer<byte[], byte[]> producer =
+                Clients.byteProducer(node, "acks", "all", "linger.ms", 0, "batch.size", 500_000);
+        Thread sender = Thread.ofPlatform().start(() -> send(producer, topic, first, new Semaphore(inFlight)));
+        try {
+            Awaitility.await("records that are written directly")
+                    .atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofMillis(10))
+                    .ignoreExceptions() // Small files come and go.
+                    .until(() -> acknowledged.size() >= enough && hasRoomAhead(node));
+            end.run();
+        } finally {
+            sender.interrupt();
+            sender.join();
+            producer.close(Duration.ZERO);
+        }
+    }
+
+    private void send(KafkaProducer<byte[], byte[]> producer, String topic, long first, Semaphore room) {
+        try {
+            for (long next = first; ; next++) {
+                long number = next;
+                room.acquire();
+                int partition = Math.floorMod(number, PARTITIONS);
+                var _ = producer.send(new ProducerRecord<>(topic, partition, null, value(number)), (at, error) -> {
+                    // An offset that is given twice has lost its first record.
+                    if (error == null) acknowledged.putIfAbsent(new Place(partition, at.offset()), number);
+                    room.release();
+                });
+            }
+        } catch (InterruptedException over) {
+            // The node is gone.
+        }
+    }
+
+    /// Whether a segment has whole megabytes, as those have that are written directly.
+    private static boolean hasRoomAhead(NodeProcess node) throws IOException {
+        try (Stream<Path> files = Files.find(
+                node.dataDir().resolve("partitions"),
+                2,
+                (path, file) -> path.toString().endsWith(".log") && file.size() > 0 && file.size() % (1 << 20) == 0)) {
+            return files.findAny().isPresent();
+        }
+    }
+
+    private static byte[] value(long number) {
+        SplittableRandom content = new SplittableRandom(number);
+        byte[] value = new byte[8 + content.nextInt(MAX_RECORD_BYTES)];
+        content.nextBytes(value);
+        return value;
+    }
+}
