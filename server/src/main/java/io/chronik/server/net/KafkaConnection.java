@@ -53,6 +53,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     private MemoryBudget.Turn memoryTurn;
     private final ReplyQueue replies;
     private final Pause pause;
+    private final LowWaterMark lowWaterMark;
     final Introduction introduction;
 
     private Stage stage = Stage.SERVING;
@@ -80,6 +81,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         this.memoryTurn = shared.budget().newTurn(loop.loop(), this::resume);
         this.replies = new ReplyQueue(channel, shared.metrics(), this::onSent, this::close);
         this.pause = new Pause(channel.eventLoop(), this::resume);
+        this.lowWaterMark = new LowWaterMark(channel);
         this.introduction = new Introduction(this, shared);
         this.handler = login.before(this, handler);
         if (mustSpeakTls || !this.handler.isOpen()) introduction.begin(mustSpeakTls);
@@ -257,6 +259,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         if (paused || !frames.midFrame()) frameStartNs = 0;
         else if (frameStartNs == 0) frameStartNs = lastActiveNs;
         if (channel.config().isAutoRead() == paused) channel.config().setAutoRead(!paused);
+        lowWaterMark.await(frames.awaitedBytes());
     }
 
     private void accept(Frame frame) {

@@ -27,8 +27,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.SaslAuthenticateRequest;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.awaitility.Awaitility;
@@ -161,6 +163,24 @@ class EncryptedListenerTest {
                 client.ping();
                 assertThat(((SSLSocket) client.socket()).getSession().getProtocol())
                         .isEqualTo(version);
+            }
+        }
+    }
+
+    /// The kernel holds back parts of long ones ([LowWaterMark]), and must not wait for more than comes.
+    @Test
+    void requestsAreAnsweredWhateverTheirLength() throws Exception {
+        start();
+        try (RawClient client = client(null)) {
+            client.socket().setTcpNoDelay(true);
+            client.socket().setSoTimeout(10_000);
+            for (int bytes = 60_000; bytes < 300_000; bytes += 3_001) {
+                var data = new SaslAuthenticateRequestData().setAuthBytes(new byte[bytes]);
+                if (bytes % 2 == 0) client.ping();
+
+                client.send(new SaslAuthenticateRequest(data, (short) 2), bytes);
+
+                assertThat(client.receiveCorrelationId()).isEqualTo(bytes);
             }
         }
     }

@@ -115,4 +115,21 @@ class FrameReaderTest {
         check(Objects.requireNonNull(second.next()), 10);
         all.release();
     }
+
+    @Test
+    void aFrameVouchesForTheMemoryOfTheNextOneOnly() throws Exception {
+        // Given
+        FrameReader reader = reader();
+        reader.offer(stream(50_000, 9_000));
+        check(Objects.requireNonNull(reader.next()), 50_000);
+        check(Objects.requireNonNull(reader.next()), 9_000);
+
+        // When
+        reader.offer(Unpooled.buffer().writeInt(100_000_000).writeZero(1000));
+
+        // Then
+        assertThat(reader.next()).isNull();
+        assertThat(budget.usedBytes()).isEqualTo(80_000);
+        reader.close();
+    }
 }
