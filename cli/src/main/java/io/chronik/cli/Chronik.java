@@ -73,7 +73,7 @@ public final class Chronik implements Callable<Integer> {
     private boolean version;
 
     public static void main(String[] args) {
-        quietLogging(args);
+        prepare(args);
         PrintWriter out = Terminal.OUT.writer();
         PrintWriter err = Terminal.ERR.writer();
         CommandLine line = commandLine(args).setOut(out).setErr(err);
@@ -166,10 +166,13 @@ public final class Chronik implements Callable<Integer> {
                 : Math.clamp(Integer.parseInt(columns), NARROWEST_HELP, WIDEST_HELP);
     }
 
-    /// The Kafka clients log what the commands say better. Only a node, and `--debug`, have a log.
-    static void quietLogging(String[] args) {
+    /// Sets the process up for what `args` ask.
+    static void prepare(String[] args) {
         List<String> given = Arrays.asList(args);
         boolean node = !given.isEmpty() && given.getFirst().equals("start");
+        if (node) QuickStart.ofNode();
+        else QuickStart.ofCommand();
+        // The Kafka clients log what the commands say better. Only a node, and `--debug`, have a log.
         if (!node && !given.contains("--debug")) {
             System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
             System.setProperty("slf4j.internal.verbosity", "WARN");

@@ -12,7 +12,7 @@ final class CommandRehearsal {
     private CommandRehearsal() {}
 
     public static void main(String[] args) throws IOException {
-        Chronik.quietLogging(args);
+        Chronik.prepare(args);
         Path directory = Files.createTempDirectory("chronik-commands");
         RehearsedCommands commands = new RehearsedCommands(directory);
         Process node = node();
@@ -31,6 +31,7 @@ final class CommandRehearsal {
         return new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--enable-native-access=ALL-UNNAMED",
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Rehearsal.class.getName(),

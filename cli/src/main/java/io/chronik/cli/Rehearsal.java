@@ -47,6 +47,7 @@ final class Rehearsal {
     }
 
     public static void main(String[] args) throws IOException {
+        QuickStart.ofNode();
         JavaLogging.bridge();
         Path directory = Files.createTempDirectory("chronik-rehearsal");
         try {

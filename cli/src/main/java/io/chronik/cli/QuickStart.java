@@ -1,0 +1,41 @@
+package io.chronik.cli;
+
+import java.lang.reflect.Proxy;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerBuilder;
+import javax.management.MBeanServerDelegate;
+
+/// Spares a process what libraries do at its start for nothing. First of all in `main`.
+final class QuickStart {
+    private QuickStart() {}
+
+    /// Jars are opened beside the reading of the command line: the first library that looks for a service needs all.
+    static void ofNode() {
+        withoutGroovy();
+        Thread.ofPlatform().name("open-jars").daemon().start(() -> {
+            var _ = ClassLoader.getSystemResource("in-no-jar");
+        });
+    }
+
+    static void ofCommand() {
+        withoutGroovy();
+        System.setProperty("javax.management.builder.initial", NoBeans.class.getName());
+    }
+
+    /// Picocli would open every jar to look for it.
+    private static void withoutGroovy() {
+        System.setProperty("picocli.disable.closures", "true");
+    }
+
+    /// Every Kafka client shows its version by JMX, whose server takes a fifth of a command's time to start. This one
+    /// takes whatever is registered, and keeps nothing.
+    public static final class NoBeans extends MBeanServerBuilder {
+        @Override
+        public MBeanServer newMBeanServer(String domain, MBeanServer outer, MBeanServerDelegate delegate) {
+            return (MBeanServer) Proxy.newProxyInstance(
+                    NoBeans.class.getClassLoader(),
+                    new Class<?>[] {MBeanServer.class},
+                    (_, method, _) -> method.getReturnType() == boolean.class ? false : null);
+        }
+    }
+}
