@@ -128,17 +128,22 @@ final class SimulatedGroups {
     /// not know yet is asked again.
     private void askAtEnd(SimulatedNode node, CommittedOffset committed) {
         Question question = fetchOf(committed.group(), cluster.topics().name(0), true);
-        ask(node.running().orElseThrow(), question, response -> {
-            int leader = cluster.topics()
-                    .partition(cluster.image(), cluster.topics().indexOfGroup(committed.group()))
-                    .leader();
-            if (node.id() == leader && knowsLater(response, committed.group())) {
+        SimulatedNode.Running running = node.running().orElseThrow();
+        int index = cluster.topics().indexOfGroup(committed.group());
+        Optional<Integer> knownEpoch =
+                running.partition(index).map(replica -> replica.view().leaderEpoch());
+        ask(running, question, response -> {
+            PartitionImage state = cluster.topics().partition(cluster.image(), index);
+            int leader = state.leader();
+            long shown = shown(response, committed.group());
+            boolean fitsItsRole = (shown == REFUSED) == (node.id() != leader);
+            boolean wasBehind = knownEpoch.isPresent() && knownEpoch.get() < state.leaderEpoch();
+            if ((wasBehind && !fitsItsRole) || (node.id() == leader && knowsLater(response, committed.group()))) {
                 cluster.time().afterMs(ASK_AGAIN_MS, () -> askAtEnd(node, committed));
                 return;
             }
-            long shown = shown(response, committed.group());
             Oracle.check(
-                    (shown == REFUSED) == (node.id() != leader),
+                    fitsItsRole,
                     "G4: node %d shows %d of %s, and node %d leads",
                     node.id(),
                     shown,
