@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes small appends of many logs durable with one write of one file, `<data>/commit-journal`. The logs' own files
-/// have them already, in the page cache; they are synced later, many rounds at once. A crash of the machine in between
+/// have them already, in memory; they are synced later, many rounds at once. A crash in between
 /// is mended by [JournalReplay], before any log is opened. See ADR 0019.
 ///
 /// The file is two halves, written from their beginning to their end in turn, over zeros or old rounds, so that a
