@@ -4,13 +4,12 @@ import io.chronik.bench.broker.SecuredBroker;
 import io.chronik.bench.cases.Loads.Produced;
 import io.chronik.bench.load.JavaProducer;
 import io.chronik.bench.load.Measured;
-import io.chronik.bench.load.Metric;
 import io.chronik.bench.load.Rules;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Way;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.acl.AclBinding;
 
 /// What TLS, a login and rules cost.
@@ -20,11 +19,6 @@ final class SecuredLoads {
     private static final int PARTITIONS = 12;
     private static final int LINGER_MS = 5;
     private static final int RULES = 1_000;
-
-    /// Of a turn: connections, a login, metadata, and until the sender runs smoothly.
-    private static final double WARM_UP_SECONDS = 0.3;
-    /// Without, with, with, without, and so on: what drifts comes to both alike.
-    private static final int PAIRS_OF_TURNS = 4;
 
     private SecuredLoads() {}
 
@@ -71,33 +65,17 @@ final class SecuredLoads {
         void turn(boolean on);
     }
 
-    /// `with` and `without` what the case is about, in turns that take four times `seconds` in all: some percent are
-    /// looked for. The figures are those with it, and how they relate to those without. `what` is switched on
-    /// and off before the turns.
+    /// `with` and `without` what the case is about. `what` is switched on and off before the turns.
     private static Produced byTurns(JavaProducer without, JavaProducer with, double seconds, Switch what) {
-        List<Measured> off = new ArrayList<>();
-        List<Measured> on = new ArrayList<>();
-        double turn = 2 * seconds / PAIRS_OF_TURNS;
-        boolean last = false;
+        AtomicBoolean last = new AtomicBoolean();
         try {
-            for (int i = 0; i < 2 * PAIRS_OF_TURNS; i++) {
-                boolean now = (i + 1) / 2 % 2 == 1;
-                if (now != last) what.turn(now);
-                last = now;
-                (now ? on : off).add((now ? with : without).asFastAsPossible(WARM_UP_SECONDS, turn));
-            }
+            Measured measured = Turns.compare(seconds, (on, turn) -> {
+                if (last.getAndSet(on) != on) what.turn(on);
+                return (on ? with : without).asFastAsPossible(Turns.WARM_UP_SECONDS, turn);
+            });
+            return new Produced(measured, without.acknowledged() + with.acknowledged());
         } finally {
             what.turn(false);
         }
-        Measured measured = Measured.meanOf(on);
-        Measured before = Measured.meanOf(off);
-        return new Produced(
-                measured.with(Metric.RATE_RATIO, ratio(Metric.MIB_PER_SECOND, measured, before))
-                        .with(Metric.CPU_RATIO, ratio(Metric.CPU_PER_GIB, measured, before)),
-                without.acknowledged() + with.acknowledged());
-    }
-
-    private static double ratio(String metric, Measured measured, Measured before) {
-        return measured.get(metric) / before.get(metric);
     }
 }

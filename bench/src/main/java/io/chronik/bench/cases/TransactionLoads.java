@@ -1,6 +1,7 @@
 package io.chronik.bench.cases;
 
 import io.chronik.bench.load.CommittedReader;
+import io.chronik.bench.load.JavaProducer;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
@@ -17,7 +18,8 @@ final class TransactionLoads {
 
     private static final double WARM_UP_SECONDS = 2;
     private static final int SMALL_RECORDS = 10;
-    private static final int LARGE_RECORDS = 100_000;
+    private static final Shape LARGE_SHAPE = new Shape(1, 100_000, 1024, 64 << 10, 5);
+    private static final int LARGE_PARTITIONS = 12;
     private static final int VISIBLE_WARM_UP = 200;
     private static final int VISIBLE_COMMITS = 1_000;
 
@@ -30,7 +32,7 @@ final class TransactionLoads {
                 cases.add(new Case.Load(name(producers, partitions), brokers, load(small, partitions)));
             }
         }
-        cases.add(new Case.Load(LARGE, brokers, load(new Shape(1, LARGE_RECORDS, 1024, 64 << 10, 5), 12)));
+        cases.add(new Case.Load(LARGE, brokers, TransactionLoads::large));
         cases.add(new Case.Load(VISIBLE, brokers, TransactionLoads::visible));
     }
 
@@ -49,6 +51,25 @@ final class TransactionLoads {
                 return measured;
             }
         };
+    }
+
+    /// Against the same records without transactions.
+    private static Measured large(Target target, double seconds) {
+        try (Topics topics = new Topics(target)) {
+            String topic = topics.create(LARGE_PARTITIONS);
+            TransactionalProducers with = new TransactionalProducers(target, topic, LARGE_SHAPE);
+            JavaProducer without = new JavaProducer(
+                    target, topic, LARGE_SHAPE.recordBytes(), LARGE_SHAPE.batchBytes(), LARGE_SHAPE.lingerMs());
+            Measured measured = Turns.compare(
+                    seconds,
+                    (on, turn) -> on
+                            ? with.run(Turns.WARM_UP_SECONDS, turn)
+                            : without.asFastAsPossible(Turns.WARM_UP_SECONDS, turn));
+            new CommittedReader(target, topic, LARGE_PARTITIONS)
+                    .checkCount(with.committedRecords() + without.acknowledged());
+            topics.delete(topic);
+            return measured;
+        }
     }
 
     private static Measured visible(Target target, double seconds) {

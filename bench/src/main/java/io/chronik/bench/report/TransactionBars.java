@@ -1,7 +1,7 @@
 package io.chronik.bench.report;
 
-import static io.chronik.bench.load.Metric.MIB_PER_SECOND;
 import static io.chronik.bench.load.Metric.P99_MS;
+import static io.chronik.bench.load.Metric.RATE_RATIO;
 import static io.chronik.bench.load.Metric.TRANSACTIONS_PER_SECOND;
 import static io.chronik.bench.report.Goal.atLeast;
 import static io.chronik.bench.report.Goal.atMost;
@@ -20,11 +20,10 @@ final class TransactionBars {
             small(bars, 8, partitions, TOLD);
             small(bars, 64, partitions, atLeast(1));
         }
-        bars.add(Bar.otherCase(
-                "transactions of 100 MiB on 12 partitions, against no transactions: MiB/s",
+        bars.add(Bar.alone(
+                "transactions of 100 MiB on 12 partitions, against no transactions: MiB/s, ratio",
                 "transactions-large-1024b-64kib-12p",
-                "produce-1024b-64kib-12p",
-                MIB_PER_SECOND,
+                RATE_RATIO,
                 atLeast(0.95)));
         bars.add(Bar.fsyncsMore(
                 "from commit to read_committed reader: p99 ms; more, in fsyncs",
