@@ -30,7 +30,7 @@ public interface PartitionLog extends AutoCloseable {
     /// transaction of the producer has this epoch (transaction version 2), so that its sequences begin with 0.
     boolean admitTransaction(long producerId, short producerEpoch, boolean ownEpoch, long askedAt);
 
-    /// A client's records were refused, but not by this log, and are expected again: what their producer has sent
+    /// A client's records were refused for the moment, and are expected again: what their producer has sent
     /// behind them is not taken before them.
     void onTurnedAway(MemoryRecords records);
 

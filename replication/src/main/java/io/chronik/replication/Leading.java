@@ -112,8 +112,13 @@ final class Leading implements Role {
     }
 
     private AppendResult appendToLog(MemoryRecords records, Origin origin) {
-        return replica.log.appendAsLeader(
-                records, replica.assignment().leaderEpoch(), origin, replica.wallClock.nowMs());
+        try {
+            return replica.log.appendAsLeader(
+                    records, replica.assignment().leaderEpoch(), origin, replica.wallClock.nowMs());
+        } catch (LogFailure failure) {
+            if (origin == Origin.CLIENT) replica.log.onTurnedAway(records);
+            throw failure;
+        }
     }
 
     private AppendResult appendToLog(EndMarker marker, int transactionVersion) {

@@ -140,12 +140,16 @@ public final class Partition {
     /// are over. The buffer of `records` is read before this returns and never after.
     public void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
         if (replica.role() instanceof Leading leading) leading.append(records, acks, timeoutMs, reply);
-        else reply.on(new AppendOutcome.NotLeader());
+        else {
+            onTurnedAway(records);
+            reply.on(new AppendOutcome.NotLeader());
+        }
     }
 
-    /// Records that were refused before they came here: see [PartitionLog#onTurnedAway].
+    /// Records that were refused before they came here: see [PartitionLog#onTurnedAway]. In every role: this replica
+    /// may lead when the next batch on the same connection comes.
     public void onTurnedAway(MemoryRecords records) {
-        if (replica.role() instanceof Leading) replica.log.onTurnedAway(records);
+        replica.log.onTurnedAway(records);
     }
 
     /// Appends a coordinator's batches. Returns the log's end offset (exclusive) after them, at once; the caller

@@ -203,4 +203,56 @@ class LeadingPartitionTest extends OneReplica {
         // Then
         assertThat(answers).containsExactly(new AppendOutcome.Committed(0, -1, 0));
     }
+
+    @Test
+    void aBatchDoesNotOvertakeOneThatCameBeforeThisReplicaLed() {
+        // Given
+        leadALogWithoutItsBeginning();
+        partition.assign(led(OTHER, 2, 2, SELF, OTHER));
+        assertThat(answerTo(0)).isInstanceOf(AppendOutcome.NotLeader.class);
+
+        // When
+        partition.assign(led(SELF, 3, 3, SELF));
+
+        // Then
+        assertThatTheFirstBatchComesFirst();
+    }
+
+    @Test
+    void aBatchDoesNotOvertakeOneThatTheDiskRefused() {
+        // Given
+        leadALogWithoutItsBeginning();
+        disk.capacity(0);
+        assertThat(answerTo(0)).isInstanceOf(AppendOutcome.StorageFailed.class);
+
+        // When
+        disk.capacity(Long.MAX_VALUE);
+
+        // Then
+        assertThatTheFirstBatchComesFirst();
+    }
+
+    /// Such a log takes any sequence of a producer that it does not know.
+    private void leadALogWithoutItsBeginning() {
+        partition.assign(led(SELF, 1, 1, SELF));
+        partition.append(Batches.of(1_000, "a", "b"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+        partition.deleteRecordsBefore(1);
+    }
+
+    private void assertThatTheFirstBatchComesFirst() {
+        assertThat(answerTo(1))
+                .isInstanceOfSatisfying(
+                        AppendOutcome.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER));
+        assertThat(List.of(answerTo(0), answerTo(1)))
+                .containsExactly(new AppendOutcome.Committed(2, -1, 1), new AppendOutcome.Committed(3, -1, 1));
+    }
+
+    private AppendOutcome answerTo(int sequence) {
+        answers.clear();
+        partition.append(Batches.idempotent(7, 0, sequence, "c"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+        return answers.getFirst();
+    }
 }

@@ -23,8 +23,9 @@ abstract class OneReplica {
     final ManualSyncer syncer = new ManualSyncer();
     final RecordingPeers peers = new RecordingPeers();
     final List<AppendOutcome> answers = new ArrayList<>();
+    final SimulatedDisk disk = new SimulatedDisk();
     private final FileLogStore store = FileLogStore.open(
-            new SimulatedDisk(),
+            disk,
             Path.of("/data"),
             LogStoreOptions.defaults(),
             cause -> {
