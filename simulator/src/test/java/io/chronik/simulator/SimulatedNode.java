@@ -185,6 +185,7 @@ final class SimulatedNode {
         private final Map<Integer, Asking> asking = new TreeMap<>();
         private final @Nullable PartitionView[] seen =
                 new PartitionView[cluster.topics().count()];
+        private final @Nullable Partition[] watched = new Partition[seen.length];
         private boolean entered;
         private boolean leaving;
 
@@ -316,7 +317,12 @@ final class SimulatedNode {
         @SuppressWarnings("ReferenceEquality") // A view that is the same has not changed.
         void forEachChanged(Consumer<Replica> action) {
             for (int index = 0; index < seen.length; index++) {
-                Partition partition = partition(index).orElse(null);
+                Partition before = watched[index];
+                // One that was taken from its node leads, and commits, until its lane hears of that.
+                Partition partition = before != null && before.view().leading()
+                        ? before
+                        : partition(index).orElse(null);
+                watched[index] = partition;
                 if (partition == null || partition.view() == seen[index]) continue;
                 seen[index] = partition.view();
                 action.accept(new Replica(index, SimulatedNode.this, incarnation, partition));
