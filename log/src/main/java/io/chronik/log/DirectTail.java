@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The file of a growing segment whose newest bytes are *held* in this process, and go to the disk past the page cache
 /// (ADR 0055). To its users it is the file that it was. What it can't do for them while it holds bytes, it does after
-/// it
-/// has *spilled* them into the page cache, for good.
+/// it has *spilled* them into the page cache, for good.
 ///
 /// On the disk the file goes on with zeros until the tail is *trimmed*.
 ///
@@ -158,8 +157,7 @@ final class DirectTail implements DiskFile {
     }
 
     /// What the file lacks; null when that is nothing. A last block that is not full goes from `spare`, with zeros
-    /// behind:
-    /// appends go on meanwhile, and must not change what the device is reading.
+    /// behind: appends go on meanwhile, and must not change what the device is reading.
     synchronized DirectWrites.@Nullable Write beginWrite(ByteBuffer spare) {
         writingTo = end;
         if (!holds || writtenTo == end) return null;

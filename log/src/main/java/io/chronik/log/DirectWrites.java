@@ -15,8 +15,7 @@ public interface DirectWrites extends AutoCloseable {
     int open(Path path) throws IOException;
 
     /// Lets the file grow to `to`, by blocks of its own from `from` on. They read as zeros. After an exception it may
-    /// have
-    /// grown by some of them.
+    /// have grown by some of them.
     void reserve(int descriptor, long from, long to) throws IOException;
 
     /// Returns, or throws, when none of them is under way any more. One caller at a time.

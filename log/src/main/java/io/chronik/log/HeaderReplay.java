@@ -3,11 +3,19 @@ package io.chronik.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// Shows the headers of the batches in a log to somebody who rebuilds what can be rebuilt.
 record HeaderReplay(List<Segment> segments, LogHome home) {
     interface Sink {
         void onBatch(ByteBuffer buffer, int at);
+    }
+
+    /// Where the files begin; empty without any.
+    OptionalLong firstOffset() {
+        return segments.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(segments.getFirst().baseOffset());
     }
 
     /// All batches that end above `fromOffset`, in order.

@@ -57,6 +57,10 @@ record ProducerEntry(long producerId, short epoch, long updatedMs, List<Batch> b
         return new ProducerEntry(producerId, epoch, updatedMs, batches, ended);
     }
 
+    ProducerEntry withoutSequences() {
+        return new ProducerEntry(producerId, epoch, updatedMs, List.of(), transactions);
+    }
+
     boolean isInTransaction(short ofEpoch) {
         return transactions.open != null && epoch == ofEpoch;
     }

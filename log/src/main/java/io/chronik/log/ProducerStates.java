@@ -213,10 +213,15 @@ final class ProducerStates {
 
     /// All that was known once, before the log is read on from there. A transaction that was open then is over when
     /// the log does not have its beginning any more: retention or compaction took its marker, too.
-    void restore(ProducerSnapshot known, HeaderReplay log) throws IOException {
+    ///
+    /// Where retention has taken what followed `known`, producers may have gone on there: their sequences are
+    /// forgotten, or their next batches would be refused.
+    void restore(ProducerSnapshot known, HeaderReplay log, long endOffset) throws IOException {
+        boolean gap = known.offset() < log.firstOffset().orElse(endOffset);
         for (ProducerEntry entry : known.entries()) {
             boolean over = entry.open() != null && log.hasLost(entry.open().firstOffset(), known.offset());
-            put(over ? entry.closed() : entry);
+            ProducerEntry restored = over ? entry.closed() : entry;
+            put(gap ? restored.withoutSequences() : restored);
         }
     }
 
@@ -284,7 +289,7 @@ final class ProducerStates {
         admissions.clear();
         if (entries.isEmpty() && before.entries().isEmpty()) return;
         entries.clear();
-        restore(before, log);
+        restore(before, log, endOffset);
         log.run(before.offset(), (buffer, at) -> {
             boolean since = BatchHeader.baseOffset(buffer, at) >= before.offset();
             if (since) onAppended(buffer, at, nowMs);

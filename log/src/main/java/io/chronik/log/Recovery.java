@@ -86,7 +86,7 @@ final class Recovery {
             throws IOException {
         Optional<ProducerSnapshot> snapshot = snapshot(known, endOffset);
         HeaderReplay log = new HeaderReplay(segments, home);
-        if (snapshot.isPresent()) producers.restore(snapshot.get(), log);
+        if (snapshot.isPresent()) producers.restore(snapshot.get(), log, endOffset);
         long producersFrom = snapshot.map(ProducerSnapshot::offset).orElse(0L);
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         Optional<EpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();

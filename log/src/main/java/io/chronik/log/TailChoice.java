@@ -18,8 +18,7 @@ final class TailChoice {
     }
 
     /// `bytes` more are durable. True once for all that it takes to be busy: who can't have a tail does not ask at
-    /// every
-    /// sync.
+    /// every sync.
     boolean begins(long bytes, LogSettings settings, long nowMs) {
         // A clock may be set back.
         if (Math.abs(nowMs - windowBeginMs) > WINDOW_MS) {

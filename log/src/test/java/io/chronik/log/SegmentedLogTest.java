@@ -371,4 +371,28 @@ class SegmentedLogTest {
         assertThat(before).contains(new LogView.TimestampAndOffset(1029, 29, 1));
         assertThat(Files.exists(logs.segment(0))).isTrue();
     }
+
+    @Test
+    void aProducerGoesOnWhenItsLastBatchIsGoneAndInNoCheckpoint() throws IOException {
+        // Given: the checkpoint has its first batch, and the next one can't be written.
+        SimulatedDisk disk = new SimulatedDisk();
+        TestLogs simulated = new TestLogs(disk, Path.of("/data"));
+        SegmentedLog log = simulated.open(LogSettings.defaults());
+        append(log, Batches.idempotent(9, 0, 0, "a"));
+        TestLogs.sync(log);
+        log.deleteOldSegments(1, 2_000);
+        append(log, Batches.idempotent(9, 0, 1, "b"));
+        TestLogs.sync(log);
+        log.advanceStartOffset(2);
+        disk.capacity(0);
+        assertThat(log.deleteOldSegments(2, 2_000)).isPositive();
+        disk.capacity(Long.MAX_VALUE);
+
+        // When
+        disk.kill();
+        SegmentedLog opened = simulated.open(LogSettings.defaults());
+
+        // Then
+        assertThat(append(opened, Batches.idempotent(9, 0, 2, "c"))).isEqualTo(new Appended(2, 2, -1));
+    }
 }
