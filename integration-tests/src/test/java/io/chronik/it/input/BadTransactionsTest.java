@@ -2,12 +2,14 @@ package io.chronik.it.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.it.node.Nodes;
 import io.chronik.it.wire.RawKafka;
 import io.chronik.it.wire.RawKafka.Topic;
 import io.chronik.it.wire.RawTransactions;
 import io.chronik.it.wire.RawTransactions.Producer;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -17,6 +19,7 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -238,6 +241,25 @@ class BadTransactionsTest {
                 .isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
         assertThat(refused(() -> transactions.mark((short) 2, later, 2, false, topic.name(), 0)))
                 .isEqualTo(Errors.TRANSACTION_COORDINATOR_FENCED);
+    }
+
+    /// It would end the next transaction of a classic producer, on this partition alone (ADR 0056).
+    @Test
+    void anEndThatItsSenderHasGivenUpIsRefused() {
+        assumeTrue(Nodes.shared().isChronik());
+        assertThat(stampedEnd(1, 0)).isEqualTo(Errors.NONE);
+
+        assertThat(refused(() -> stampedEnd(0, 0))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(refused(() -> stampedEnd(1, 2))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    private Errors stampedEnd(long givenUp, int leaderEpoch) {
+        byte[] stamp = ByteBuffer.allocate(20)
+                .putLong(4711)
+                .putLong(givenUp)
+                .putInt(leaderEpoch)
+                .array();
+        return transactions.mark((short) 2, producer, 3, false, topic.name(), 0, new RawTaggedField(30_027, stamp));
     }
 
     @Test

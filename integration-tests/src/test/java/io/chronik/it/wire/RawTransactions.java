@@ -26,6 +26,7 @@ import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMar
 import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.awaitility.Awaitility;
@@ -198,7 +199,13 @@ public record RawTransactions(RawKafka kafka) {
 
     /// As a coordinator tells it to the leaders of partitions.
     public Errors mark(
-            short version, Producer producer, int coordinatorEpoch, boolean commit, String topic, int partition) {
+            short version,
+            Producer producer,
+            int coordinatorEpoch,
+            boolean commit,
+            String topic,
+            int partition,
+            RawTaggedField... tags) {
         WriteTxnMarkersRequestData request = new WriteTxnMarkersRequestData()
                 .setMarkers(List.of(new WritableTxnMarker()
                         .setProducerId(producer.producerId)
@@ -207,6 +214,7 @@ public record RawTransactions(RawKafka kafka) {
                         .setTransactionResult(commit)
                         .setTopics(List.of(
                                 new WritableTxnMarkerTopic().setName(topic).setPartitionIndexes(List.of(partition))))));
+        request.unknownTaggedFields().addAll(List.of(tags));
         return Errors.forCode(kafka.wire()
                 .call(ApiKeys.WRITE_TXN_MARKERS, version, request, WriteTxnMarkersResponseData.class)
                 .markers()

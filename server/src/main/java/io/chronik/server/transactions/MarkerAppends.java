@@ -7,6 +7,7 @@ import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.api.PartitionLookup;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -20,9 +21,17 @@ public record MarkerAppends(PartitionLookup lookup, Groups groups) {
     private static final int TIMEOUT_MS = 15_000;
 
     /// The answer comes when the marker is committed; NONE, or why it was not written, or perhaps not.
-    CompletableFuture<Errors> append(EndMarker marker, short transactionVersion, TopicPartition partition) {
+    /// `countsIn` is asked last, with the partition's leader epoch.
+    CompletableFuture<Errors> append(
+            EndMarker marker, short transactionVersion, TopicPartition partition, IntPredicate countsIn) {
         if (!marker.hasProducer()) return CompletableFuture.completedFuture(Errors.INVALID_PRODUCER_ID_MAPPING);
+        PartitionLookup.Found found = lookup.find(partition.topic(), Uuid.ZERO_UUID, partition.partition());
         if (partition.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
+            // The coordinator takes its events in order, and writes in its own leader epoch only.
+            int leaderEpoch = found instanceof PartitionLookup.Found.Local(Partition replica)
+                    ? replica.view().leaderEpoch()
+                    : -1;
+            if (!countsIn.test(leaderEpoch)) return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
             return groups.completeTransaction(
                             partition,
                             marker.producerId(),
@@ -32,16 +41,21 @@ public record MarkerAppends(PartitionLookup lookup, Groups groups) {
                             transactionVersion)
                     .handle((_, failure) -> failure == null ? Errors.NONE : ofGroups(failure));
         }
-        return switch (lookup.find(partition.topic(), Uuid.ZERO_UUID, partition.partition())) {
+        return switch (found) {
             case PartitionLookup.Found.Missing(Errors error) -> CompletableFuture.completedFuture(error);
             case PartitionLookup.Found.Local(Partition replica) -> {
                 CompletableFuture<Errors> answer = new CompletableFuture<>();
-                replica.lane()
-                        .execute(() -> replica.appendMarker(
-                                marker,
-                                transactionVersion,
-                                TIMEOUT_MS,
-                                outcome -> answer.complete(ErrorMapping.of(outcome))));
+                replica.lane().execute(() -> {
+                    if (!countsIn.test(replica.view().leaderEpoch())) {
+                        answer.complete(Errors.NOT_LEADER_OR_FOLLOWER);
+                        return;
+                    }
+                    replica.appendMarker(
+                            marker,
+                            transactionVersion,
+                            TIMEOUT_MS,
+                            outcome -> answer.complete(ErrorMapping.of(outcome)));
+                });
                 yield answer;
             }
         };

@@ -2,6 +2,7 @@ package io.chronik.server.transactions;
 
 import io.chronik.base.Lane;
 import io.chronik.coordinators.transactions.MarkerWriter;
+import io.chronik.coordinators.transactions.Transaction;
 import io.chronik.coordinators.transactions.TransactionMeter;
 import io.chronik.coordinators.transactions.TransactionMeter.Count;
 import io.chronik.log.EndMarker;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -41,6 +44,11 @@ public final class MarkerSender implements MarkerWriter {
     private final PeerLeaders peers;
     private final Lane timers;
     private final TransactionMeter meter;
+
+    /// See [MarkerStamp].
+    private final long sender = ThreadLocalRandom.current().nextLong();
+
+    private final AtomicLong givenUp = new AtomicLong();
 
     public MarkerSender(
             int nodeId,
@@ -102,12 +110,12 @@ public final class MarkerSender implements MarkerWriter {
         private void append(TopicPartition partition) {
             EndMarker marker = new EndMarker(
                     end.producer().producerId(), end.producer().epoch(), end.coordinatorEpoch(), !end.commits());
-            var _ = local.append(marker, end.version(), partition)
+            var _ = local.append(marker, end.version(), partition, _ -> true)
                     .whenComplete((error, failure) ->
                             onAnswer(partition, failure == null ? error : Errors.forException(failure)));
         }
 
-        private void ask(int leader, List<TopicPartition> partitions, List<Integer> leaderEpochs) {
+        private void ask(int leader, List<TopicPartition> partitions, Map<TopicPartition, Integer> leaderEpochs) {
             TxnMarkerEntry entry = new TxnMarkerEntry(
                     end.producer().producerId(),
                     end.producer().epoch(),
@@ -115,13 +123,18 @@ public final class MarkerSender implements MarkerWriter {
                     end.commits() ? TransactionResult.COMMIT : TransactionResult.ABORT,
                     partitions,
                     end.version());
+            var request = new WriteTxnMarkersRequest.Builder(List.of(entry));
+            if (end.version() < Transaction.RAISING_EPOCHS) {
+                new MarkerStamp(sender, givenUp.get(), leaderEpochs).putOn(request.data);
+            }
             var _ = peers.ask(
                             leader,
                             PeerNetwork.Purpose.MARKERS,
-                            new WriteTxnMarkersRequest.Builder(List.of(entry)),
+                            request,
                             TIMEOUT_MS,
                             () -> epochs(image.get(), partitions).equals(leaderEpochs))
                     .whenComplete((answer, failure) -> {
+                        if (failure != null) givenUp.incrementAndGet();
                         Map<TopicPartition, Errors> errors =
                                 failure == null ? errorsOf((WriteTxnMarkersResponse) answer) : Map.of();
                         partitions.forEach(partition ->
@@ -129,12 +142,12 @@ public final class MarkerSender implements MarkerWriter {
                     });
         }
 
-        private static List<Integer> epochs(ClusterImage image, List<TopicPartition> partitions) {
-            return partitions.stream()
-                    .map(each -> image.partition(each)
-                            .map(PartitionImage::leaderEpoch)
-                            .orElse(PartitionImage.NO_LEADER))
-                    .toList();
+        private static Map<TopicPartition, Integer> epochs(ClusterImage image, List<TopicPartition> partitions) {
+            Map<TopicPartition, Integer> epochs = new HashMap<>();
+            for (TopicPartition each : partitions) {
+                image.partition(each).ifPresent(state -> epochs.put(each, state.leaderEpoch()));
+            }
+            return epochs;
         }
 
         private Map<TopicPartition, Errors> errorsOf(WriteTxnMarkersResponse response) {

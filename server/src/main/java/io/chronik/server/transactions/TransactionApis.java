@@ -49,6 +49,6 @@ public record TransactionApis(
                 ApiKeys.ADD_PARTITIONS_TO_TXN,
                 new AddPartitionsHandler(topics.of(type()), transactions, metadata),
                 ApiKeys.WRITE_TXN_MARKERS,
-                new WriteMarkersHandler(markers));
+                new WriteMarkersHandler(markers, new LateMarkers()));
     }
 }

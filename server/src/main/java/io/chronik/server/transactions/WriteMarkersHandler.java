@@ -6,6 +6,7 @@ import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
@@ -15,10 +16,11 @@ import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
 
 /// WriteTxnMarkers: a coordinator tells this node, as the leader of partitions, that transactions have ended. An
 /// administrator may do the same for one that no coordinator knows any more (`kafka-transactions abort`).
-record WriteMarkersHandler(MarkerAppends appends) implements ApiHandler {
+record WriteMarkersHandler(MarkerAppends appends, LateMarkers late) implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         WriteTxnMarkersRequest body = (WriteTxnMarkersRequest) request.body();
+        MarkerStamp stamp = MarkerStamp.of(body.data()).orElse(null);
         Map<Long, Map<TopicPartition, CompletableFuture<Errors>>> answers = new HashMap<>();
         for (TxnMarkerEntry entry : body.markers()) {
             EndMarker marker = new EndMarker(
@@ -29,7 +31,8 @@ record WriteMarkersHandler(MarkerAppends appends) implements ApiHandler {
             Map<TopicPartition, CompletableFuture<Errors>> ofProducer =
                     answers.computeIfAbsent(entry.producerId(), _ -> new HashMap<>());
             for (TopicPartition partition : entry.partitions()) {
-                ofProducer.put(partition, appends.append(marker, entry.transactionVersion(), partition));
+                IntPredicate countsIn = epoch -> stamp == null || late.admits(stamp, partition, epoch);
+                ofProducer.put(partition, appends.append(marker, entry.transactionVersion(), partition, countsIn));
             }
         }
         var _ = CompletableFuture.allOf(answers.values().stream()
