@@ -171,8 +171,7 @@ final class CommitJournal implements AutoCloseable {
         nextSequence = lastSequence + 1;
         session = sessionIds.getAsLong();
         file = disk.openUncached(path());
-        buffer = ByteBuffer.allocateDirect(MAX_ROUND_BYTES + 2 * JournalRound.PAGE_BYTES)
-                .alignedSlice(JournalRound.PAGE_BYTES);
+        buffer = ByteBuffer.allocateDirect(2 * JournalRound.PAGE_BYTES).alignedSlice(JournalRound.PAGE_BYTES);
         writeReset();
         state = State.READY;
         if (disk.size(path()) == 2L * halfBytes) return;
@@ -190,6 +189,8 @@ final class CommitJournal implements AutoCloseable {
         for (SyncTask task : tasks) bytes += task.bytes();
         long size = JournalRound.sizeBytes(tasks.size(), bytes);
         if (size > MAX_ROUND_BYTES || tasks.size() > MAX_SEGMENTS || !makeRoom((int) size, tasks.size())) return tasks;
+        // Not when the file is opened: a start after a crash would wait for it.
+        if (size > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_ROUND_BYTES);
         List<SyncTask> others = new ArrayList<>();
         List<SyncTask> taken = new ArrayList<>(tasks.size());
         List<JournalPart> parts = new ArrayList<>(tasks.size());

@@ -24,6 +24,11 @@ public interface Disk {
         return open(path, false);
     }
 
+    /// Such a buffer, of at least `bytes`, for writes to `path`. Its content is undefined.
+    default ByteBuffer uncachedBuffer(Path path, int bytes) throws IOException {
+        return ByteBuffer.allocateDirect(bytes + 2 * JournalRound.PAGE_BYTES).alignedSlice(JournalRound.PAGE_BYTES);
+    }
+
     void createDirectories(Path path) throws IOException;
 
     /// Names in `directory`, sorted; empty when it does not exist.

@@ -43,6 +43,14 @@ public final class FileDisk implements Disk {
         }
     }
 
+    @Override
+    public ByteBuffer uncachedBuffer(Path path, int bytes) throws IOException {
+        Optional<LinuxCalls> calls = LinuxCalls.here();
+        return calls.isPresent()
+                ? HugePages.allocate(calls.get(), bytes, path)
+                : Disk.super.uncachedBuffer(path, bytes);
+    }
+
     /// `com.sun.nio.file.ExtendedOpenOption.DIRECT`, which the compiler calls internal.
     private static Optional<OpenOption> direct() {
         try {

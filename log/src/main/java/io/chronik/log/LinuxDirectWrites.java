@@ -19,8 +19,6 @@ final class LinuxDirectWrites implements DirectWrites {
     private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
 
     private static final int AT_ONCE = 64;
-    private static final long HUGE_PAGE_BYTES = 2 << 20;
-    private static final int MADV_HUGEPAGE = 14;
     private static final short IOCB_CMD_PWRITEV = 8;
 
     // struct iocb; its first field comes back in the first of its io_event.
@@ -56,16 +54,9 @@ final class LinuxDirectWrites implements DirectWrites {
         return new LinuxDirectWrites(calls, directory);
     }
 
-    /// In huge pages where the kernel gives some: a write is then one piece for the device, not one for each page.
     @Override
     public ByteBuffer allocate(int bytes) throws IOException {
-        MemorySegment memory = calls.allocate(Math.ceilDiv(bytes, HUGE_PAGE_BYTES) * HUGE_PAGE_BYTES, HUGE_PAGE_BYTES);
-        try {
-            var _ = calls.call(Numbered.MADVISE, directory, memory.address(), memory.byteSize(), MADV_HUGEPAGE, 0);
-        } catch (IOException none) {
-            // Small pages do as well.
-        }
-        return memory.asSlice(0, bytes).asByteBuffer();
+        return HugePages.allocate(calls, bytes, directory);
     }
 
     @Override
