@@ -22,7 +22,10 @@
     <module>replication</module>
     <module>metadata</module>
     <module>coordinators</module>
+    <module>admin</module>
     <module>server</module>
+    <module>console</module>
+    <module>junit</module>
     <module>simulator</module>
     <module>cli</module>
     <module>integration-tests</module>
@@ -66,7 +69,13 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-cli</artifactId><version>${project.version}</version></dependency>
+      <!-- Their versions are in the paths of `Assets`, too. -->
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.27.2</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>1.6.30</version></dependency>
 
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.version}</version></dependency>

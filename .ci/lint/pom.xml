@@ -13,6 +13,7 @@
 
   <!-- What any module uses. None of the modules themselves: this is compiled beside them. -->
   <dependencies>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${junit.version}</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId></dependency>
@@ -84,6 +85,9 @@
                 <root>${project.basedir}/../../metadata/src/main/java</root>
                 <root>${project.basedir}/../../coordinators/src/main/java</root>
                 <root>${project.basedir}/../../server/src/main/java</root>
+                <root>${project.basedir}/../../admin/src/main/java</root>
+                <root>${project.basedir}/../../console/src/main/java</root>
+                <root>${project.basedir}/../../junit/src/main/java</root>
                 <root>${project.basedir}/../../cli/src/main/java</root>
                 <root>${project.basedir}/../../bench/src/main/java</root>
               </compileSourceRoots>
@@ -101,6 +105,8 @@
                 <root>${project.basedir}/../../coordinators/src/test/java</root>
                 <root>${project.basedir}/../../server/src/test/java</root>
                 <root>${project.basedir}/../../simulator/src/test/java</root>
+                <root>${project.basedir}/../../admin/src/test/java</root>
+                <root>${project.basedir}/../../console/src/test/java</root>
                 <root>${project.basedir}/../../cli/src/test/java</root>
                 <root>${project.basedir}/../../integration-tests/src/test/java</root>
                 <root>${project.basedir}/../../bench/src/test/java</root>

@@ -1,10 +1,10 @@
 package io.chronik.cli;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Answers;
+import io.chronik.admin.DidYouMean;
 import io.chronik.cli.client.Connection;
 import io.chronik.cli.client.NounCommand;
 import io.chronik.cli.client.Unanswered;
-import io.chronik.cli.output.DidYouMean;
 import io.chronik.cli.output.OneLine;
 import java.io.PrintWriter;
 import java.util.Arrays;

@@ -6,6 +6,7 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.Listeners;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.server.deputy.DeputyConnection;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.peer.PeerAddresses;
 import java.net.InetSocketAddress;
@@ -36,7 +37,7 @@ final class ListenerAddresses implements AdvertisedAddress, PeerAddresses {
 
     @Override
     public Optional<Endpoint> endpointFor(int node, ClientConnection connection) {
-        if (node != nodeId || connection.listener().equals(internal))
+        if (node != nodeId || (connection.listener().equals(internal) && !(connection instanceof DeputyConnection)))
             return registered(node, connection.listener()).map(address -> new Endpoint(address.host(), address.port()));
         Listener listener = listeners.get(connection.listener());
         HostPort advertised = listener == null ? null : listener.advertised();

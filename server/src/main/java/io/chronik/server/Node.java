@@ -1,5 +1,7 @@
 package io.chronik.server;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.metadata.security.TokenSecret;
 import io.chronik.server.api.Apis;
 import io.chronik.server.config.HostPort;
@@ -9,16 +11,20 @@ import io.chronik.server.controller.DirectControllerChannel;
 import io.chronik.server.controller.ForwardingMetadata;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.controller.PeerProbe;
+import io.chronik.server.deputy.InnerWay;
 import io.chronik.server.http.AdminHttp;
+import io.chronik.server.http.Site;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.BindFailure;
 import io.chronik.server.net.Encryption;
 import io.chronik.server.net.EventLoops;
+import io.chronik.server.net.Login;
 import io.chronik.server.net.MaxPerAddress;
 import io.chronik.server.net.NetListener;
 import io.chronik.server.net.NetSettings;
 import io.chronik.server.net.Network;
+import io.chronik.server.net.RequestHandler;
 import io.chronik.server.partitions.LostReplicaReport;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.quorum.PrivateMetadata;
@@ -31,6 +37,7 @@ import io.chronik.server.security.sasl.Logins;
 import io.chronik.server.security.sasl.MetadataCredentials;
 import io.chronik.server.security.tls.HttpTls;
 import io.chronik.server.sentinel.SentinelProcess;
+import io.chronik.server.watch.NodeWatch;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,9 +67,16 @@ public final class Node implements AutoCloseable {
     private final NodeParts parts = new NodeParts();
     private final Map<String, Integer> ports;
     private final Readiness readiness = new Readiness();
+    private final UnaryOperator<RequestHandler> beforeRequests;
     private volatile @Nullable AdminHttp http;
+    private volatile @Nullable Inside inside;
 
-    private Node(NodeConfig config, Map<String, Integer> ports, Consumer<Throwable> onFatal) {
+    private Node(
+            NodeConfig config,
+            Map<String, Integer> ports,
+            Consumer<Throwable> onFatal,
+            UnaryOperator<RequestHandler> beforeRequests) {
+        this.beforeRequests = beforeRequests;
         this.config = config;
         this.ports = ports;
         this.onFatal = onFatal;
@@ -72,9 +87,15 @@ public final class Node implements AutoCloseable {
     /// @throws StartFailure with one line for the operator; nothing is left open, and nothing has changed on disk
     ///     when a port is taken or the data directory is not this node's
     public static Node start(NodeConfig config, Consumer<Throwable> onFatal) {
+        return start(config, onFatal, UnaryOperator.identity());
+    }
+
+    /// With something that stands before the requests of all clients, such as the faults that a test asks for.
+    public static Node start(
+            NodeConfig config, Consumer<Throwable> onFatal, UnaryOperator<RequestHandler> beforeRequests) {
         Map<String, Integer> ports = StartChecks.freePorts(config);
         StartChecks.dataDirectory(config);
-        Node node = new Node(config, ports, onFatal);
+        Node node = new Node(config, ports, onFatal, beforeRequests);
         try {
             node.open();
             return node;
@@ -96,6 +117,16 @@ public final class Node implements AutoCloseable {
         return config.listeners()
                 .httpAddress()
                 .map(address -> new HostPort(address.host(), served.address().getPort()));
+    }
+
+    public Inside inside() {
+        return requireNonNull(inside);
+    }
+
+    /// From now on HTTP serves `site` too, unless it is off.
+    public void show(Site site) {
+        AdminHttp served = http;
+        if (served != null) served.show(site);
     }
 
     private void open() throws Exception {
@@ -165,7 +196,21 @@ public final class Node implements AutoCloseable {
         if (http != null) http.restrict(rights.pages(logins::byPassword));
         NodeCoordinators coordinators =
                 parts.opened(NodeCoordinators.of(ground, replicas, metadata, addresses, rights.authorizer()));
-        state.bind(metadata, replicas, coordinators, quorum.raftMetrics());
+        InnerWay way = new InnerWay(
+                NodePeers.local(config.listeners().internal().bind(), peers.port()),
+                ground.tls().nodes());
+        inside = new Inside(
+                config, way, logins, rights::count, metadata::image, readiness::obstacle, metrics::producedBytes);
+        NodeWatch watch = parts.opened(new NodeWatch(new NodeWatch.Ground(
+                config.nodeId(),
+                metrics,
+                ground.store(),
+                registry,
+                coordinators.groups(),
+                metadata::image,
+                addresses,
+                way)));
+        state.bind(metadata, replicas, coordinators, watch, quorum.raftMetrics());
         parts.opened((AutoCloseable) state::unbind);
         registry.addLeadershipListener(metrics.leadership());
         coordinators.elections().forEach(registry::addLeadershipListener);
@@ -191,7 +236,17 @@ public final class Node implements AutoCloseable {
                 new LostReplicaReport(config.nodeId(), membership::nodeEpoch, channel));
         replicas.tend(ground);
 
-        NodeApis apis = new NodeApis(ground, metadata, replicas, addresses, coordinators, rights);
+        NodeApis apis = new NodeApis(ground, metadata, replicas, addresses, coordinators, watch, quorum.identity());
+        membership.admitThrough(takeClients(apis, rights, logins));
+        watch.start();
+        readiness.dependsOn(entrance::obstacle);
+        parts.opened(membership);
+    }
+
+    private Network takeClients(NodeApis apis, Rights rights, Logins logins) throws Exception {
+        NodeGround ground = apis.ground();
+        NodeMetrics metrics = ground.metrics();
+        MetadataService metadata = apis.metadata();
         ClientLimits limits = new ClientLimits(config.settings(), System::nanoTime, metrics.limits());
         metadata.addListener(limits);
         ConnectionRates rates = new ConnectionRates(config.settings(), System::nanoTime);
@@ -199,14 +254,14 @@ public final class Node implements AutoCloseable {
         NodeTls tls = ground.tls();
         tls.ofCluster().apply(metadata::image);
         ClientSecurity security = new ClientSecurity(config.settings(), logins, tls, limits, rates);
-        Network clients = listen(ground.loops(), security, apis.build(quorum.identity()), metrics);
-        tls.follow(metadata, strands.workers(), () -> {
+        Apis ofClients = apis.ofClients(rights);
+        Network clients = listen(ground.loops(), security, beforeRequests.apply(ofClients), metrics);
+        ground.peers().deputies().serve(limits.after(Login.NONE), ofClients, apis.ofNodes());
+        tls.follow(metadata, ground.strands().workers(), () -> {
             clients.endPlain();
-            peers.encrypt();
+            ground.peers().encrypt();
         });
-        membership.admitThrough(clients);
-        readiness.dependsOn(entrance::obstacle);
-        parts.opened(membership);
+        return clients;
     }
 
     private List<Integer> clientPorts() {
@@ -236,7 +291,8 @@ public final class Node implements AutoCloseable {
         return logins;
     }
 
-    private Network listen(EventLoops loops, ClientSecurity security, Apis apis, NodeMetrics metrics) throws Exception {
+    private Network listen(EventLoops loops, ClientSecurity security, RequestHandler apis, NodeMetrics metrics)
+            throws Exception {
         Network network = new Network(loops, netSettings(), metrics.network());
         parts.opened((AutoCloseable) () -> network.close(DRAIN_MS));
         for (var listener : config.listeners().clients()) {
@@ -252,7 +308,8 @@ public final class Node implements AutoCloseable {
         if (bind == null) return;
         InetSocketAddress address = ListenerAddresses.toBind(bind, bind.port());
         boolean reachable = address.isUnresolved() || !address.getAddress().isLoopbackAddress();
-        http = parts.opened(AdminHttp.start(address, tls, listener, List.of(), pages.routes(reachable)));
+        http = parts.opened(AdminHttp.start(
+                address, tls, listener, config.settings().list("chronik.http.hosts"), pages.routes(reachable)));
     }
 
     private NetSettings netSettings() {

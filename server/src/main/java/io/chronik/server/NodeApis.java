@@ -12,6 +12,8 @@ import io.chronik.server.api.DescribeClusterHandler;
 import io.chronik.server.api.DescribeLogDirsHandler;
 import io.chronik.server.api.DescribeProducersHandler;
 import io.chronik.server.api.DescribeTopicPartitionsHandler;
+import io.chronik.server.api.FetchMeter;
+import io.chronik.server.api.Guard;
 import io.chronik.server.api.LeaderHints;
 import io.chronik.server.api.ListOffsetsHandler;
 import io.chronik.server.api.MetadataHandler;
@@ -26,12 +28,14 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadReplicas;
+import io.chronik.server.fetch.ReadRights;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.security.rights.Rights;
 import io.chronik.server.security.tls.ClusterTls;
 import io.chronik.server.security.tls.OwnRequest;
+import io.chronik.server.watch.NodeWatch;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -43,18 +47,27 @@ record NodeApis(
         NodeReplicas replicas,
         AdvertisedAddress addresses,
         NodeCoordinators coordinators,
-        Rights rights) {
+        NodeWatch watch,
+        NodeIdentity identity) {
+    Apis ofClients(Rights rights) {
+        return build(rights, rights, ground.metrics().fetched());
+    }
 
-    Apis build(NodeIdentity identity) {
-        Apis.Builder apis = new Apis.Builder(rights);
-        addRecords(apis);
+    /// For nodes that ask as clients do: no rule counts, and what they read is no traffic of consumers.
+    Apis ofNodes() {
+        return build(Guard.OPEN, ReadRights.ALL, FetchMeter.NONE);
+    }
+
+    private Apis build(Guard guard, ReadRights rights, FetchMeter fetched) {
+        Apis.Builder apis = new Apis.Builder(guard);
+        addRecords(apis, rights, fetched);
         addDescriptions(apis);
-        coordinators.handlers().forEach(apis::add);
+        coordinators.handlers().forEach((api, handler) -> apis.add(api, watch.seeing(api, handler)));
         SaslHandlers.handlers().forEach(apis::add);
         SecurityApis security = new SecurityApis(metadata, config().settings());
         Map<ApiKeys, ApiHandler> admin = security.guarded(new ControllerHandlers(metadata).ofClients());
         admin.putAll(security.handlers());
-        admin.putAll(new ConfigApis(metadata, config(), ownSettings(identity), workers()).handlers());
+        admin.putAll(new ConfigApis(metadata, config(), ownSettings(), workers()).handlers());
         admin.forEach(apis::add);
         return apis.build(new ApiVersionsHandler.Identity(
                 identity.clusterId(),
@@ -63,7 +76,7 @@ record NodeApis(
                 feature -> FeatureUpdates.level(metadata.image(), feature)));
     }
 
-    private OwnSettings ownSettings(NodeIdentity identity) {
+    private OwnSettings ownSettings() {
         OwnRequest request = new OwnRequest(
                 config().storage().directory(),
                 identity.clusterId(),
@@ -84,7 +97,7 @@ record NodeApis(
         return ground.strands().workers();
     }
 
-    private void addRecords(Apis.Builder apis) {
+    private void addRecords(Apis.Builder apis, ReadRights rights, FetchMeter fetched) {
         PartitionLookup lookup = new PartitionLookup(metadata, replicas.registry());
         NodeMetrics metrics = ground.metrics();
         Strands strands = ground.strands();
@@ -101,7 +114,7 @@ record NodeApis(
                         leaders,
                         new java.security.SecureRandom(),
                         strands.lane("fetch timers"),
-                        metrics.fetched(),
+                        fetched,
                         config().network().maxFetchBytes(),
                         rights));
         apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, workers()));
@@ -119,7 +132,12 @@ record NodeApis(
                 new DescribeTopicPartitionsHandler(metadata, config().network().maxDescribedPartitions()));
         apis.add(
                 ApiKeys.DESCRIBE_LOG_DIRS,
-                new DescribeLogDirsHandler(
-                        replicas.registry(), ground.store(), config().storage().directory(), workers()));
+                watch.seeing(
+                        ApiKeys.DESCRIBE_LOG_DIRS,
+                        new DescribeLogDirsHandler(
+                                replicas.registry(),
+                                ground.store(),
+                                config().storage().directory(),
+                                workers())));
     }
 }

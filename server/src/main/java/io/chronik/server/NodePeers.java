@@ -9,11 +9,11 @@ import io.chronik.server.api.InternalApis;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.deputy.DeputyDoor;
 import io.chronik.server.net.BindFailure;
 import io.chronik.server.net.EventLoops;
 import io.chronik.server.net.KafkaListener;
 import io.chronik.server.net.ListenerSecurity;
-import io.chronik.server.net.Login;
 import io.chronik.server.net.NetListener;
 import io.chronik.server.net.NetSettings;
 import io.chronik.server.net.Network;
@@ -42,6 +42,7 @@ final class NodePeers implements AutoCloseable {
     private final KafkaListener listener;
     private final InternalApis apis;
     private final NettyPeerNetwork peers;
+    private final DeputyDoor deputies = new DeputyDoor();
     private volatile PeerAddresses addresses = _ -> Optional.empty();
     private volatile Optional<String> clusterId = Optional.empty();
 
@@ -76,7 +77,7 @@ final class NodePeers implements AutoCloseable {
                 ListenerAddresses.toBind(internal.bind(), internal.bind().port());
         try {
             listener = network.listen(
-                    internal.name(), bind, new ListenerSecurity(SecurityProtocol.PLAINTEXT, tls, Login.NONE), apis);
+                    internal.name(), bind, new ListenerSecurity(SecurityProtocol.PLAINTEXT, tls, deputies), apis);
         } catch (BindFailure failure) {
             loops.close();
             throw failure;
@@ -93,6 +94,10 @@ final class NodePeers implements AutoCloseable {
     /// The port that the internal listener has got.
     int port() {
         return listener.address().getPort();
+    }
+
+    DeputyDoor deputies() {
+        return deputies;
     }
 
     PeerNetwork network() {

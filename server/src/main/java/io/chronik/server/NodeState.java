@@ -1,6 +1,5 @@
 package io.chronik.server;
 
-import io.chronik.coordinators.groups.GroupStatus;
 import io.chronik.log.StableEnd;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
@@ -14,6 +13,7 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.metrics.MetricsSource;
 import io.chronik.server.partitions.LateTransactions;
 import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.server.watch.NodeWatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.Metrics;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +35,11 @@ final class NodeState implements MetricsSource {
     private static final long COORDINATORS_TIMEOUT_S = 5;
 
     private record Parts(
-            MetadataService metadata, NodeReplicas replicas, NodeCoordinators coordinators, Metrics raftMetrics) {
+            MetadataService metadata,
+            NodeReplicas replicas,
+            NodeCoordinators coordinators,
+            NodeWatch watch,
+            Metrics raftMetrics) {
         PartitionRegistry registry() {
             return replicas.registry();
         }
@@ -50,8 +52,13 @@ final class NodeState implements MetricsSource {
         this.config = config;
     }
 
-    void bind(MetadataService metadata, NodeReplicas replicas, NodeCoordinators coordinators, Metrics raftMetrics) {
-        parts = new Parts(metadata, replicas, coordinators, raftMetrics);
+    void bind(
+            MetadataService metadata,
+            NodeReplicas replicas,
+            NodeCoordinators coordinators,
+            NodeWatch watch,
+            Metrics raftMetrics) {
+        parts = new Parts(metadata, replicas, coordinators, watch, raftMetrics);
     }
 
     /// The parts are about to close.
@@ -76,7 +83,7 @@ final class NodeState implements MetricsSource {
                 nodes(image),
                 topics(image),
                 partitions(now, image),
-                groups(now, image),
+                now.watch.groups(),
                 transactions(now.coordinators.transactions()),
                 controls,
                 controls ? offline(image) : 0,
@@ -153,24 +160,6 @@ final class NodeState implements MetricsSource {
                 answer(coordinator.openCount()),
                 coordinator.measured("partition-load-time-max"),
                 coordinator.measured("partition-load-time-avg"));
-    }
-
-    private static List<Group> groups(Parts now, ClusterImage image) {
-        List<Group> groups = new ArrayList<>();
-        for (GroupStatus status : answer(now.coordinators.groups().statuses()).orElse(List.of())) {
-            List<Offset> offsets = new ArrayList<>();
-            for (GroupStatus.Offset offset : status.offsets()) {
-                TopicPartition partition = offset.partition();
-                long end = image.topic(partition.topic())
-                        .flatMap(topic -> now.registry()
-                                .find(new TopicIdPartition(topic.id(), partition.partition(), partition.topic())))
-                        .map(replica -> replica.view().highWatermark())
-                        .orElse(-1L);
-                offsets.add(new Offset(partition.topic(), partition.partition(), offset.committedOffset(), end));
-            }
-            groups.add(new Group(status.groupId(), status.memberCount(), offsets));
-        }
-        return groups;
     }
 
     /// Empty while a coordinator loads, or before there is one.

@@ -1,6 +1,6 @@
 package io.chronik.cli.client;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.server.config.Suggestion;
 import io.chronik.server.text.PropertiesFile;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.chronik.cli.client;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,6 +1,8 @@
 package io.chronik.cli.client;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Table;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.chronik.cli.client;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.server.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;

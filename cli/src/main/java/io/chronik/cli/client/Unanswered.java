@@ -1,6 +1,6 @@
 package io.chronik.cli.client;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

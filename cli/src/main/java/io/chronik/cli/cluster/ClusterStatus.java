@@ -1,5 +1,8 @@
 package io.chronik.cli.cluster;
 
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.admin.cluster.Quorum;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.output.Table;
 import java.io.PrintWriter;

@@ -1,6 +1,6 @@
 package io.chronik.cli.completion;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.chronik.cli.dev;
 
-import io.chronik.cli.output.Failure;
-import io.chronik.cli.output.Json;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Json;
 import io.chronik.server.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

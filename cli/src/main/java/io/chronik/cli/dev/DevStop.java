@@ -1,22 +1,12 @@
 package io.chronik.cli.dev;
 
-import io.chronik.cli.output.Failure;
-import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Output;
-import io.chronik.cli.output.Table;
+import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `chronik dev stop`: all nodes at once; their data stays for the next `dev cluster`.
@@ -29,26 +19,7 @@ import picocli.CommandLine.Option;
             "  chronik dev stop",
             "  chronik dev stop --dir /tmp/trial --delete",
         })
-final class DevStop implements Callable<Integer> {
-    private static final long PATIENCE_SECONDS = 30;
-    private static final long POLL_MS = 20;
-
-    private record Stopped(int id, String status) {}
-
-    @Mixin
-    private final Output output = new Output();
-
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
-
-    @Option(
-            names = {"-d", "--dir"},
-            paramLabel = "DIR",
-            defaultValue = "chronik-dev",
-            description = "The directory of the cluster (default: ./${DEFAULT-VALUE}).")
-    private Path directory = Path.of("chronik-dev");
-
+final class DevStop extends DevEnding {
     @Option(names = "--kill", description = "Do not let them stop cleanly: kill -9.")
     private boolean kill;
 
@@ -57,50 +28,10 @@ final class DevStop implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Path home = directory.toAbsolutePath().normalize();
-        DevFile file = DevFile.read(home)
-                .orElseThrow(() -> new Failure("there is no " + directory.resolve(DevFile.NAME)
-                        + "; name the directory of the cluster with --dir"));
-        Map<Integer, ProcessHandle> running = new TreeMap<>();
-        file.nodes().forEach(node -> node.process().ifPresent(process -> running.put(node.id(), process)));
-        running.values().forEach(this::end);
-        List<Stopped> stopped = new ArrayList<>();
-        for (DevNode node : file.nodes()) {
-            ProcessHandle process = running.get(node.id());
-            stopped.add(new Stopped(node.id(), process == null ? "was not running" : await(node, process)));
-        }
-        new DevFile(file.founders(), file.nodes().stream().map(DevNode::stopped).toList()).write(home);
-        if (delete) {
-            delete(home, file);
-        }
-        output.show(stopped, out -> {
-            Table table = new Table("NODE", "STATUS");
-            stopped.forEach(node -> table.row(node.id, node.status));
-            table.print(out);
-        });
+        DevFile file = file();
+        end(file, _ -> true, kill);
+        if (delete) delete(home(), file);
         return 0;
-    }
-
-    private void end(ProcessHandle process) {
-        boolean _ = kill ? process.destroyForcibly() : process.destroy();
-    }
-
-    /// Not by `onExit`: that waits for somebody to ask about the process, too.
-    private String await(DevNode node, ProcessHandle process) {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        try {
-            while (node.process().isPresent()) {
-                if (System.nanoTime() > deadlineNs) {
-                    boolean _ = process.destroyForcibly();
-                    return "killed after " + PATIENCE_SECONDS + " s";
-                }
-                TimeUnit.MILLISECONDS.sleep(POLL_MS);
-            }
-            return kill ? "killed" : "stopped";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Failure("interrupted", e);
-        }
     }
 
     /// Only what `dev cluster` has made.

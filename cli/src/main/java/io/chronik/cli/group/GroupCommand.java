@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "group",
         description = "List, describe, reset and delete consumer groups.",
-        subcommands = {GroupList.class, GroupDescribe.class, GroupReset.class, GroupDelete.class},
+        subcommands = {GroupList.class, GroupDescribe.class, GroupTimeline.class, GroupReset.class, GroupDelete.class},
         footer = {
             "",
             "Examples:",

@@ -1,19 +1,26 @@
 package io.chronik.cli.group;
 
-import io.chronik.cli.client.Absent;
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Wire;
+import io.chronik.admin.group.GroupDetails;
+import io.chronik.admin.group.GroupReader;
 import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Failure;
+import io.chronik.cli.output.Fields;
+import io.chronik.cli.output.Table;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// `chronik group describe`.
 @Command(
         name = "describe",
-        description = "Show groups: state, members, committed offsets and lag.",
+        description = "Show groups: state, members, committed offsets, and lag in records and seconds.",
         footer = {"", "Examples:", "  chronik group describe billing", "  chronik group describe billing -o json"})
 final class GroupDescribe extends ClientCommand {
     @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Names of the groups.")
@@ -22,11 +29,11 @@ final class GroupDescribe extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         var answers = admin.describeConsumerGroups(names).describedGroups();
-        List<GroupDetails> found = new ArrayList<>();
+        List<ConsumerGroupDescription> found = new ArrayList<>();
         boolean failed = false;
         for (String name : names.stream().distinct().toList()) {
             try {
-                found.add(GroupDetails.of(admin, Answers.await(Answers.about(name, answers))));
+                found.add(Answers.await(Answers.about(name, answers)));
             } catch (Failure e) {
                 if (e.getCause() == null || !Absent.isRefusal(e.getCause())) {
                     throw e;
@@ -35,7 +42,53 @@ final class GroupDescribe extends ClientCommand {
                 failed = true;
             }
         }
-        output.show(found, out -> found.forEach(group -> group.print(out)));
+        try (Wire wire = new Wire(connection.clientProperties())) {
+            List<GroupDetails> groups = new GroupReader(admin, wire, connection.timeoutMs()).details(found);
+            output.show(groups, out -> groups.forEach(group -> print(group, out)));
+        }
         return failed ? 1 : 0;
+    }
+
+    private static void print(GroupDetails group, PrintWriter out) {
+        Fields fields = new Fields(out, 13);
+        fields.print("GROUP", group.group());
+        fields.print(
+                "COORDINATOR",
+                group.coordinator() == null ? "none" : group.coordinatorId() + " (" + group.coordinator() + ")");
+        fields.print("TYPE", group.type());
+        fields.print("STATE", group.state());
+        fields.print("BALANCER", group.balancer());
+        fields.print("MEMBERS", group.members());
+        fields.print("TOTAL-LAG", group.totalLag());
+        fields.print("LAG-SECONDS", group.lagSeconds());
+        fields.print("TREND", group.trend());
+        out.println();
+        if (group.partitions().isEmpty()) return;
+        Table table = new Table(
+                "TOPIC",
+                "PARTITION",
+                "CURRENT-OFFSET",
+                "LOG-START-OFFSET",
+                "LOG-END-OFFSET",
+                "LAG",
+                "MEMBER-ID",
+                "CLIENT-ID",
+                "HOST",
+                "LAG-SECONDS");
+        for (GroupDetails.Row row : group.partitions()) {
+            table.row(
+                    row.topic(),
+                    row.partition(),
+                    row.currentOffset(),
+                    row.logStartOffset(),
+                    row.logEndOffset(),
+                    row.lag(),
+                    row.memberId(),
+                    row.clientId(),
+                    row.host(),
+                    row.lagSeconds());
+        }
+        table.print(out);
+        out.println();
     }
 }

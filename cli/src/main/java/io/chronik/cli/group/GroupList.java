@@ -1,6 +1,6 @@
 package io.chronik.cli.group;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Answers;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.NamePattern;
 import io.chronik.cli.output.Table;

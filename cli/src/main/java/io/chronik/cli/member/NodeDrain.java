@@ -1,8 +1,10 @@
 package io.chronik.cli.member;
 
+import io.chronik.admin.cluster.Draining;
+import io.chronik.admin.cluster.Emptying;
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.MovePlan;
 import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.cluster.Members;
-import io.chronik.cli.output.Failure;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
@@ -62,11 +64,7 @@ final class NodeDrain extends ClientCommand {
     }
 
     private int cancel(Admin admin, Node target) {
-        if (target.isFenced()) {
-            throw new Failure(
-                    "node " + node + " is fenced, and only the node itself takes its settings: start it first");
-        }
-        Draining.set(admin, node, false);
+        Draining.cancel(admin, target);
         output.show(new Drained(node, "active", 0, List.of()), out -> out.println("node " + node + " takes replicas"));
         return 0;
     }

@@ -1,10 +1,12 @@
 package io.chronik.cli.member;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.Emptying;
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.MinInSync;
+import io.chronik.admin.cluster.MovePlan;
 import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.cluster.Members;
-import io.chronik.cli.cluster.MinInSync;
-import io.chronik.cli.output.Failure;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

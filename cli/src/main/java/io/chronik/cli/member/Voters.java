@@ -1,8 +1,9 @@
 package io.chronik.cli.member;
 
-import io.chronik.cli.client.Answers;
-import io.chronik.cli.cluster.Members;
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.Emptying;
+import io.chronik.admin.cluster.Members;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.chronik.cli.member;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.cli.output.Output;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package io.chronik.cli.metadata;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Json;
 import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.output.Json;
 import io.chronik.cli.segment.BatchScanner;
 import io.chronik.metadata.CommandCodec;
 import io.chronik.metadata.MalformedCommand;

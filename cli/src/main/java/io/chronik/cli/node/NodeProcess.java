@@ -1,15 +1,26 @@
 package io.chronik.cli.node;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
 import io.chronik.cli.output.Version;
+import io.chronik.cli.seed.Demo;
+import io.chronik.console.Console;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.Inside;
 import io.chronik.server.Node;
 import io.chronik.server.StartFailure;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.deputy.Deputy;
 import java.io.PrintWriter;
+import java.net.InetAddress;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /// A node as the process's only purpose: started, announced, stopped by a signal, or ended at once by a fatal failure.
@@ -18,12 +29,18 @@ import org.jspecify.annotations.Nullable;
 final class NodeProcess {
     private final NodeConfig config;
     private final PrintWriter out;
+    private final Consumer<Inside> seeding;
+    private final boolean hasDemo;
     /// For the shutdown hook, which also runs when a start has failed.
     private volatile boolean starting = true;
 
     private volatile @Nullable Node node;
+    private volatile @Nullable Demo demo;
 
-    NodeProcess(NodeConfig config, PrintWriter out) {
+    /// `seeding` is done before the node is said to be ready.
+    NodeProcess(NodeConfig config, PrintWriter out, Consumer<Inside> seeding, boolean hasDemo) {
+        this.seeding = seeding;
+        this.hasDemo = hasDemo;
         this.config = config;
         this.out = out;
     }
@@ -33,9 +50,53 @@ final class NodeProcess {
         long startedNs = System.nanoTime();
         banner();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
-        announce(start(), startedNs);
+        Node started = start();
+        try {
+            open(started, startedNs);
+        } catch (RuntimeException failure) {
+            node = null; // Or the shutdown hook would make a success of it.
+            started.close();
+            throw failure;
+        }
+        runDemo();
         awaitSignal();
         return 0;
+    }
+
+    private void open(Node started, long startedNs) {
+        Optional<Console> console = Console.of(started.inside());
+        console.ifPresent(started::show);
+        seeding.accept(started.inside());
+        if (hasDemo) {
+            Deputy anybody = new Deputy(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "chronik");
+            Demo made = new Demo(started.inside().way().clientProperties(anybody));
+            made.prepare();
+            demo = made;
+        }
+        announce(started, startedNs);
+        if (console.isPresent())
+            started.httpAddress().ifPresent(address -> out.println("Console: " + consoleAt(address, started.inside())));
+        if (hasDemo) out.println("Demo: " + Demo.WHAT);
+        out.flush();
+        ReadyHook.run(System.getenv());
+    }
+
+    private String consoleAt(HostPort address, Inside inside) {
+        boolean secured = SecurityMode.of(inside.image().get().configOf(ClusterImage.ALL_NODES))
+                .equals(SecurityMode.REQUIRED);
+        return (secured || config.httpIsEncrypted() ? "https://" : "http://")
+                + (address.isWildcard() ? new HostPort("localhost", address.port()) : address);
+    }
+
+    /// The node goes on without it.
+    private void runDemo() {
+        Demo prepared = demo;
+        try {
+            if (prepared != null) prepared.run();
+        } catch (RuntimeException e) {
+            out.println("The demo has ended: " + Answers.reason(e));
+            out.flush();
+        }
     }
 
     private void banner() {
@@ -86,6 +147,7 @@ final class NodeProcess {
     /// In the shutdown hook. Halts, because the JVM would otherwise report the signal as a failure (143). A node that
     /// still starts, or waits for its cluster, has accepted nothing: it ends as it is.
     private void stop() {
+        Optional.ofNullable(demo).ifPresent(Demo::stop);
         Node running = node;
         if (running != null) running.close();
         else if (!starting) return;

@@ -1,8 +1,10 @@
 package io.chronik.cli.node;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.seed.Seed;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.Inside;
 import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeConfigLoader;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  chronik start",
+            "  chronik start --demo",
             "  chronik start --data-dir /var/lib/chronik --config /etc/chronik/server.properties",
             "  chronik start --port-offset 100 --data-dir second-data --set num.partitions=6",
             "  chronik start --listen 127.0.0.1:19092 --http off",
@@ -71,7 +75,7 @@ public final class StartCommand implements Callable<Integer> {
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT|off",
-            description = "Metrics and health (default: 127.0.0.1:8080).")
+            description = "The console, metrics and health (default: 127.0.0.1:8080).")
     private @Nullable String http;
 
     @Option(
@@ -114,6 +118,16 @@ public final class StartCommand implements Callable<Integer> {
             description = "Format of the log on standard error (default: $CHRONIK_LOG_FORMAT, or text).")
     private @Nullable LogFormat logFormat;
 
+    @Option(
+            names = "--seed",
+            paramLabel = "FILE",
+            description = "Topics to create unless they exist, and their first records, as lines of JSON:"
+                    + " {\"topic\":\"orders\", \"partitions\":3} and {\"topic\":\"orders\", \"value\":\"tea\"}.")
+    private @Nullable Path seed;
+
+    @Option(names = "--demo", description = "Run `chronik demo` within the node.")
+    private boolean demo;
+
     @Option(names = "--debug", description = "Log at DEBUG, and print stack traces of failures.")
     private boolean debug;
 
@@ -121,7 +135,14 @@ public final class StartCommand implements Callable<Integer> {
     public Integer call() {
         configureLogging();
         NodeConfig settings = load(System.getenv());
-        return new NodeProcess(settings, spec.commandLine().getOut()).run();
+        return new NodeProcess(settings, spec.commandLine().getOut(), seeding(System.getenv()), demo).run();
+    }
+
+    /// Read here, so that a start that cannot succeed changes nothing.
+    private Consumer<Inside> seeding(Map<String, String> environment) {
+        if (seed == null && !environment.containsKey(Seed.VARIABLE)) return _ -> {};
+        Seed read = Seed.read(seed, environment);
+        return node -> read.plant(node.clientProperties());
     }
 
     /// Before the first event: logback asks for these when it starts.

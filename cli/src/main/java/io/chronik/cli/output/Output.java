@@ -1,5 +1,6 @@
 package io.chronik.cli.output;
 
+import io.chronik.admin.Json;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

@@ -1,11 +1,11 @@
 package io.chronik.cli.record;
 
+import io.chronik.admin.Failure;
+import io.chronik.admin.Offsets;
+import io.chronik.admin.StartPoint;
+import io.chronik.admin.cluster.Topics;
 import io.chronik.cli.client.Connection;
-import io.chronik.cli.client.Offsets;
-import io.chronik.cli.client.StartPoint;
-import io.chronik.cli.client.StartPointConverter;
-import io.chronik.cli.cluster.Topics;
-import io.chronik.cli.output.Failure;
+import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Terminal;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             names = {"--from"},
             paramLabel = StartPoint.SYNTAX,
             defaultValue = "start",
-            converter = StartPointConverter.class,
+            converter = Converters.ToStartPoint.class,
             description = {
                 "Where to start (default: ${DEFAULT-VALUE}). -N: N records before the end of each partition."
                         + " @timestamp: milliseconds since 1970, 2026-11-23, 2026-11-23T10:00:00Z or @-90m."

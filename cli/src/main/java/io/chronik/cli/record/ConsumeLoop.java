@@ -1,7 +1,7 @@
 package io.chronik.cli.record;
 
-import io.chronik.cli.client.Answers;
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -2,8 +2,8 @@ package io.chronik.cli.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.admin.Failure;
 import io.chronik.cli.client.Connection;
-import io.chronik.cli.output.Failure;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;

@@ -1,6 +1,6 @@
 package io.chronik.cli.record;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.server.text.TextInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

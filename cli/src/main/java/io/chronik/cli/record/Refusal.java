@@ -1,10 +1,10 @@
 package io.chronik.cli.record;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.Topics;
 import io.chronik.cli.client.Connection;
 import io.chronik.cli.client.Unanswered;
-import io.chronik.cli.cluster.Topics;
-import io.chronik.cli.output.Failure;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -1,6 +1,6 @@
 package io.chronik.cli.segment;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import java.io.IOException;

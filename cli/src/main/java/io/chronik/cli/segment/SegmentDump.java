@@ -1,6 +1,6 @@
 package io.chronik.cli.segment;
 
-import io.chronik.cli.output.Json;
+import io.chronik.admin.Json;
 import io.chronik.cli.output.Output;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package io.chronik.cli.topic;
 
-import io.chronik.cli.client.Absent;
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.LinkedHashMap;

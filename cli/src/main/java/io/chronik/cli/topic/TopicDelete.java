@@ -1,6 +1,6 @@
 package io.chronik.cli.topic;
 
-import io.chronik.cli.client.Absent;
+import io.chronik.admin.Absent;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.List;

@@ -1,10 +1,11 @@
 package io.chronik.cli.topic;
 
-import io.chronik.cli.client.Absent;
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Json;
+import io.chronik.admin.cluster.TopicDetails;
 import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Failure;
-import io.chronik.cli.output.Json;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -77,7 +78,7 @@ final class TopicDescribe extends ClientCommand {
         if (output.isJson()) {
             output.out().println(Json.line(found));
         } else {
-            found.forEach(topic -> topic.print(output.out(), sections()));
+            found.forEach(topic -> TopicText.print(topic, output.out(), sections()));
         }
         output.out().flush();
     }

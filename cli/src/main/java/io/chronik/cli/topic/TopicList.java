@@ -1,6 +1,6 @@
 package io.chronik.cli.topic;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Answers;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.output.Table;
 import java.util.Comparator;

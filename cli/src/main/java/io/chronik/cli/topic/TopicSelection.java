@@ -1,8 +1,8 @@
 package io.chronik.cli.topic;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
 import io.chronik.cli.client.NamePattern;
-import io.chronik.cli.output.Failure;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;

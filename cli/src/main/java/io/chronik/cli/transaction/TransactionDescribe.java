@@ -1,9 +1,10 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.cli.client.Absent;
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.transaction.OpenWrites;
 import io.chronik.cli.client.ClientCommand;
-import io.chronik.cli.output.Failure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,10 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.cli.client.Span;
+import io.chronik.admin.Span;
+import io.chronik.admin.transaction.ListedTransaction;
+import io.chronik.admin.transaction.OpenWrites;
+import io.chronik.admin.transaction.Part;
+import io.chronik.admin.transaction.State;
 import io.chronik.cli.output.Fields;
 import io.chronik.cli.output.Table;
 import java.io.PrintWriter;

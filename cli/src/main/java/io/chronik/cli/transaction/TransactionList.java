@@ -1,12 +1,14 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Span;
+import io.chronik.admin.transaction.ListedTransaction;
+import io.chronik.admin.transaction.Part;
+import io.chronik.admin.transaction.State;
 import io.chronik.cli.client.ClientCommand;
+import io.chronik.cli.client.Converters;
 import io.chronik.cli.client.NamePattern;
-import io.chronik.cli.client.Span;
 import io.chronik.cli.output.Table;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -50,14 +52,14 @@ final class TransactionList extends ClientCommand {
     @Option(
             names = "--older-than",
             paramLabel = "TIME",
-            converter = Span.Converter.class,
+            converter = Converters.ToSpan.class,
             description = "Only those that are open for longer, as 90s, 5m or 1h.")
     private @Nullable Duration olderThan;
 
     @Override
     protected int run(Admin admin) {
         Pattern pattern = NamePattern.of(expression);
-        List<ListedTransaction> shown = all(admin).stream()
+        List<ListedTransaction> shown = ListedTransaction.ofCluster(admin).stream()
                 .filter(each -> pattern.matcher(Objects.requireNonNullElse(each.transactionalId(), ""))
                         .matches())
                 .filter(each -> states.isEmpty() || states.contains(each.state()))
@@ -65,15 +67,6 @@ final class TransactionList extends ClientCommand {
                 .toList();
         output.show(shown, out -> table(shown).print(out));
         return 0;
-    }
-
-    /// Partitions are asked before the coordinators: see [OpenWrites#hanging].
-    private static List<ListedTransaction> all(Admin admin) {
-        OpenWrites writes = OpenWrites.everywhere(admin);
-        var listings = Answers.await(admin.listTransactions().all());
-        Coordinated coordinated = Coordinated.of(admin, listings);
-        return ListedTransaction.all(
-                listings, coordinated.open(), writes, writes.hanging(admin, coordinated), Instant.now());
     }
 
     private static Table table(List<ListedTransaction> shown) {

@@ -1,5 +1,4 @@
-/// `chronik transactions`: lists, describes and aborts transactions. What their coordinators know (`Coordinated`) is
-/// held against what is open in partitions (`OpenWrites`), since only that keeps readers waiting.
+/// `chronik transactions`: lists, describes and aborts transactions.
 @NullMarked
 package io.chronik.cli.transaction;
 

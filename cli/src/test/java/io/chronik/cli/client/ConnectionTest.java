@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

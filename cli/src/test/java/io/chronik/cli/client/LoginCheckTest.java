@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -2,6 +2,9 @@ package io.chronik.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.cluster.Health;
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.PartitionHealth;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -41,13 +44,9 @@ class PartitionHealthTest {
         PartitionHealth tooFew = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of("t-1"));
 
         // Then
-        assertThat(HealthCommand.problems(members, lagging)).isEmpty();
-        assertThat(HealthCommand.problems(members, tooFew))
-                .singleElement()
-                .asString()
-                .contains("t-1", "acks=all");
-        assertThat(HealthCommand.problems(new Members("c", null, List.of()), lagging))
-                .hasSize(2);
+        assertThat(Health.problems(members, lagging)).isEmpty();
+        assertThat(Health.problems(members, tooFew)).singleElement().asString().contains("t-1", "acks=all");
+        assertThat(Health.problems(new Members("c", null, List.of()), lagging)).hasSize(2);
     }
 
     @Test
@@ -59,10 +58,10 @@ class PartitionHealthTest {
         PartitionHealth tooFew = new PartitionHealth(1, 2, List.of(), List.of("t-1"), List.of("t-1"));
 
         // When
-        var well = HealthCommand.health(new Members("c", 1, List.of(ONE, TWO)), fine);
-        var dead = HealthCommand.health(new Members("c", 1, List.of(ONE, TWO, fenced)), fine);
-        var behind = HealthCommand.health(new Members("c", 1, List.of(ONE, TWO)), lagging);
-        var refusing = HealthCommand.health(new Members("c", 1, List.of(ONE, TWO, fenced)), tooFew);
+        var well = Health.of(new Members("c", 1, List.of(ONE, TWO)), fine);
+        var dead = Health.of(new Members("c", 1, List.of(ONE, TWO, fenced)), fine);
+        var behind = Health.of(new Members("c", 1, List.of(ONE, TWO)), lagging);
+        var refusing = Health.of(new Members("c", 1, List.of(ONE, TWO, fenced)), tooFew);
 
         // Then
         assertThat(well.status()).isEqualTo("healthy");

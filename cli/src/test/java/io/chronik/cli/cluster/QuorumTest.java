@@ -2,7 +2,8 @@ package io.chronik.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.cluster.Quorum.Replica;
+import io.chronik.admin.cluster.Quorum;
+import io.chronik.admin.cluster.Quorum.Replica;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.chronik.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
 import java.io.IOException;

@@ -5,7 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
@@ -36,23 +38,22 @@ final class GroupStatuses {
     }
 
     private CompletableFuture<List<GroupStatus>> statusesOf(List<ListedGroup> listed) {
-        CompletableFuture<Map<String, Integer>> members = memberCounts(listed);
+        CompletableFuture<Map<String, Set<String>>> members = memberIds(listed);
         List<CompletableFuture<GroupStatus>> statuses = new ArrayList<>(listed.size());
         for (ListedGroup group : listed) {
-            statuses.add(
-                    offsets(group.groupId()).thenCombine(members, (offsets, counts) -> status(group, counts, offsets)));
+            statuses.add(offsets(group.groupId()).thenCombine(members, (offsets, ids) -> status(group, ids, offsets)));
         }
         return CompletableFuture.allOf(statuses.toArray(CompletableFuture[]::new))
                 .thenApply(_ -> statuses.stream().map(CompletableFuture::join).toList());
     }
 
     private static GroupStatus status(
-            ListedGroup group, Map<String, Integer> memberCounts, List<GroupStatus.Offset> offsets) {
+            ListedGroup group, Map<String, Set<String>> memberIds, List<GroupStatus.Offset> offsets) {
         return new GroupStatus(
                 group.groupId(),
                 typeOf(group),
                 group.groupState(),
-                memberCounts.getOrDefault(group.groupId(), 0),
+                memberIds.getOrDefault(group.groupId(), Set.of()),
                 offsets);
     }
 
@@ -61,7 +62,7 @@ final class GroupStatuses {
     }
 
     /// A group that went away meanwhile has none.
-    private CompletableFuture<Map<String, Integer>> memberCounts(List<ListedGroup> listed) {
+    private CompletableFuture<Map<String, Set<String>>> memberIds(List<ListedGroup> listed) {
         List<String> consumers = new ArrayList<>();
         List<String> classics = new ArrayList<>();
         for (ListedGroup group : listed) (typeOf(group).equals(CONSUMER) ? consumers : classics).add(group.groupId());
@@ -69,12 +70,18 @@ final class GroupStatuses {
                 .thenCombine(
                         groups.describeGroups(InternalContext.of(ApiKeys.DESCRIBE_GROUPS), classics),
                         (describedConsumers, describedClassics) -> {
-                            Map<String, Integer> counts = new HashMap<>();
-                            describedConsumers.forEach(group ->
-                                    counts.put(group.groupId(), group.members().size()));
-                            describedClassics.forEach(group ->
-                                    counts.put(group.groupId(), group.members().size()));
-                            return counts;
+                            Map<String, Set<String>> ids = new HashMap<>();
+                            describedConsumers.forEach(group -> ids.put(
+                                    group.groupId(),
+                                    group.members().stream()
+                                            .map(member -> member.memberId())
+                                            .collect(Collectors.toSet())));
+                            describedClassics.forEach(group -> ids.put(
+                                    group.groupId(),
+                                    group.members().stream()
+                                            .map(member -> member.memberId())
+                                            .collect(Collectors.toSet())));
+                            return ids;
                         });
     }
 

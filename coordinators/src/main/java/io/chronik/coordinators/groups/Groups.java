@@ -1,5 +1,6 @@
 package io.chronik.coordinators.groups;
 
+import io.chronik.base.PatternSize;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;

@@ -2,6 +2,7 @@ package io.chronik.coordinators.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.PatternSize;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

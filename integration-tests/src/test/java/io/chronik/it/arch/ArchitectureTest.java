@@ -78,7 +78,13 @@ class ArchitectureTest {
     void threadsAndExecutorsLiveAtTheRim() {
         noClasses()
                 .that(resideOutsideOfPackages(
-                        "io.chronik.log..", "io.chronik.coordinators..", "io.chronik.server..", "io.chronik.cli.."))
+                        "io.chronik.log..",
+                        "io.chronik.coordinators..",
+                        "io.chronik.server..",
+                        "io.chronik.admin..",
+                        "io.chronik.console..",
+                        "io.chronik.junit..",
+                        "io.chronik.cli.."))
                 .should()
                 .dependOnClassesThat(threadsAndExecutors())
                 .check(CLASSES);
@@ -97,7 +103,9 @@ class ArchitectureTest {
         layer("metadata", "log", "replication", "coordinators", "server", "cli");
         layer("replication", "metadata", "coordinators", "server", "cli");
         layer("coordinators", "log", "replication", "server", "cli");
-        layer("server", "cli");
+        layer("admin", "log", "replication", "metadata", "coordinators", "server", "console", "cli");
+        layer("server", "console", "junit", "cli");
+        layer("console", "cli");
     }
 
     private static void layer(String module, String... above) {

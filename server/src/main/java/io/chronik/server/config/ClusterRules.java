@@ -116,7 +116,8 @@ final class ClusterRules {
         if (!elsewhere || (founders.size() == 1 && members.isEmpty())) return;
         for (Listener client : clients) {
             HostPort told = client.advertised() != null ? client.advertised() : client.bind();
-            if (isLocal(told))
+            // Bound widely and advertised as localhost: the port that a container publishes.
+            if (isLocal(told) && !client.bind().isWildcard())
                 problems.add("listener " + client.name() + ": the other nodes would send clients to " + told
                         + ", which only this machine reaches; set --listen (or advertised.listeners) to an address of"
                         + " this machine that clients use, and chronik.insecure.listener.allow=true");

@@ -36,7 +36,7 @@ final class SettingsCheck {
             Map.entry("broker.id.generation.enable", REMOVED),
             Map.entry("reserved.broker.max.id", REMOVED),
             Map.entry("leader.imbalance.per.broker.percentage", REMOVED),
-            Map.entry("create.topics", "make topics with chronik topic create"));
+            Map.entry("create.topics", "make topics with --seed or the variable KAFKA_CREATE_TOPICS"));
 
     private final KafkaConfigCatalog catalog;
     private final Map<String, String> environment;

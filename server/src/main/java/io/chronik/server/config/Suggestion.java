@@ -1,5 +1,6 @@
 package io.chronik.server.config;
 
+import io.chronik.base.EditDistance;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ public final class Suggestion {
         String closest = null;
         for (String name : names) {
             if (Math.abs(name.length() - written.length()) >= least) continue;
-            int distance = distance(written, name);
+            int distance = EditDistance.between(written, name);
             if (distance < least) {
                 least = distance;
                 closest = name;
@@ -35,31 +36,8 @@ public final class Suggestion {
         if (writtenWords.length != words.length) return false;
         for (int i = 0; i < words.length; i++) {
             int most = Math.min(2, Math.min(words[i].length(), writtenWords[i].length()) / 4);
-            if (distance(writtenWords[i], words[i]) > most) return false;
+            if (EditDistance.between(writtenWords[i], words[i]) > most) return false;
         }
         return true;
-    }
-
-    /// Insertions, deletions, replacements and swaps of neighbours (optimal string alignment).
-    public static int distance(String a, String b) {
-        int[] beforeLast = new int[b.length() + 1];
-        int[] last = new int[b.length() + 1];
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) last[j] = j;
-        for (int i = 1; i <= a.length(); i++) {
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int replace = last[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(replace, Math.min(last[j], row[j - 1]) + 1);
-                boolean swapped =
-                        i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
-                if (swapped) row[j] = Math.min(row[j], beforeLast[j - 2] + 1);
-            }
-            int[] free = beforeLast;
-            beforeLast = last;
-            last = row;
-            row = free;
-        }
-        return last[b.length()];
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's HTTP side: reads only, for people, probes and Prometheus. Pages may block.
+/// The node's HTTP side: pages to read, for probes and Prometheus, and a [Site]. Pages may block.
 ///
 /// Guarded pages answer only who asks for a loopback name, an address, or the configured host, so that a web page whose
 /// name was pointed here (DNS rebinding) reads nothing of them. Tells no internals when something fails.
@@ -70,6 +70,7 @@ public final class AdminHttp implements AutoCloseable {
     private final HostCheck hosts;
     private final Routes routes;
     private volatile PageRights rights = PageRights.EVERYBODY;
+    private volatile Site site = Site.NONE;
 
     private AdminHttp(
             InetSocketAddress address, Encryption encryption, NetListener metrics, HostCheck hosts, Routes routes)
@@ -98,18 +99,28 @@ public final class AdminHttp implements AutoCloseable {
         rights = now;
     }
 
+    /// From now on it is asked first.
+    public void show(Site now) {
+        site = now;
+    }
+
     public InetSocketAddress address() {
         return port.address();
     }
 
     private Content content(Request request) {
+        boolean isSafeHost = hosts.allows(request.headers().get("Host"));
+        return site.answer(request, isSafeHost).orElseGet(() -> own(request, isSafeHost));
+    }
+
+    private Content own(Request request, boolean isSafeHost) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD"))
             return Content.text(405, "only GET and HEAD\n").with("Allow", "GET, HEAD");
         String path = request.target().getPath();
         if ("/".equals(path)) return Content.text(200, "Chronik\n\n" + String.join("\n", routes.paths()) + "\n");
         Route route = path == null ? null : routes.find(path);
         if (route == null) return Content.text(404, "not found; there are " + String.join(", ", routes.paths()) + "\n");
-        if (route.guarded() && !hosts.allows(request.headers().get("Host")))
+        if (route.guarded() && !isSafeHost)
             return Content.text(403, "this page is not served under this host name; ask for an address or localhost\n");
         try {
             if (!route.restricted()) return route.page().content();

@@ -7,15 +7,19 @@ import io.chronik.server.net.Encryption;
 import io.chronik.server.net.Encryption.Mode;
 import io.chronik.server.net.TlsRefusals;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.FullHttpMessage;
 import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
@@ -26,12 +30,15 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +52,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private static final int MAX_LINE_BYTES = 8 * 1024;
     private static final int MAX_HEADERS_BYTES = 16 * 1024;
     private static final int MAX_CHUNK_BYTES = 8 * 1024;
-    /// No page takes a body; who sends one all the same is answered.
-    private static final int MAX_BODY_BYTES = 64 * 1024;
+    /// Of any request. A POST that says its length may have more, up to the second, on few connections at once.
+    private static final int SMALL_BODY_BYTES = 64 * 1024;
+
+    private static final int MAX_BODY_BYTES = 4 << 20;
     /// For who has not said what it speaks.
     private static final HttpRequest NONE = new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, "/");
 
@@ -56,6 +65,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private final TlsRefusals refusals;
     private final Pages pages;
     private final Executor threads;
+    private final Semaphore largeBodies;
+    private boolean hasLargeBody;
 
     private @Nullable Future<?> end;
     /// Nothing of the next request is there.
@@ -72,7 +83,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             Encryption encryption,
             TlsRefusals refusals,
             Pages pages,
-            Executor threads) {
+            Executor threads,
+            Semaphore largeBodies) {
+        this.largeBodies = largeBodies;
         this.channel = channel;
         this.limits = limits;
         this.encryption = encryption;
@@ -83,7 +96,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     void begin() {
         within(limits.requestMs());
-        channel.closeFuture().addListener(_ -> cancelEnd());
+        channel.closeFuture().addListener(_ -> {
+            cancelEnd();
+            endLargeBody();
+        });
         channel.pipeline()
                 .addLast(new Bytes())
                 .addLast(new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADERS_BYTES, MAX_CHUNK_BYTES))
@@ -142,9 +158,38 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
 
         @Override
+        protected boolean isContentLengthInvalid(HttpMessage start, int most) {
+            if (!super.isContentLengthInvalid(start, SMALL_BODY_BYTES)) return false;
+            boolean may = ((HttpRequest) start).method().equals(HttpMethod.POST)
+                    && !super.isContentLengthInvalid(start, most);
+            hasLargeBody = hasLargeBody || (may && largeBodies.tryAcquire());
+            return !hasLargeBody;
+        }
+
+        /// Who waits to be told to go on is not asked the question above.
+        @Override
+        protected Object newContinueResponse(HttpMessage start, int most, ChannelPipeline pipeline) {
+            return super.newContinueResponse(start, isContentLengthInvalid(start, most) ? 0 : most, pipeline);
+        }
+
+        @Override
+        protected void aggregate(FullHttpMessage whole, HttpContent piece) throws Exception {
+            super.aggregate(whole, piece);
+            if (whole.content().readableBytes() > SMALL_BODY_BYTES && !hasLargeBody && !isLeaving) {
+                isLeaving = true;
+                handleOversizedMessage(ctx(), whole);
+            }
+        }
+
+        @Override
         protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
             refuse((HttpRequest) oversized, 413, "the body is too large");
         }
+    }
+
+    private void endLargeBody() {
+        if (hasLargeBody) largeBodies.release();
+        hasLargeBody = false;
     }
 
     private boolean isEncrypted() {
@@ -176,6 +221,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                     request.method().name(),
                     target,
                     request.headers(),
+                    ByteBuffer.wrap(ByteBufUtil.getBytes(request.content())),
                     channel.remoteAddress().getAddress(),
                     isEncrypted());
             boolean isLast = version.equals(HttpVersion.HTTP_1_0) || !HttpUtil.isKeepAlive(request);
@@ -221,6 +267,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private void takeNext() {
+        endLargeBody();
         isAnswering = false;
         isIdle = true;
         within(limits.idleMs());
@@ -255,7 +302,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        if (cause instanceof IOException || cause instanceof CodecException)
+        // Unchecked: epoll, when reading goes on after the client has closed.
+        if (cause instanceof IOException || cause instanceof UncheckedIOException || cause instanceof CodecException)
             LOG.atDebug().setCause(cause).log("HTTP client went away");
         else LOG.atError().setCause(cause).log("HTTP connection failed");
         close();

@@ -9,6 +9,7 @@ import io.chronik.server.net.TlsRefusals;
 import java.net.InetSocketAddress;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 
 /// A port that speaks HTTP, within TLS or plain: the first byte of a connection tells. Connections are
 /// bounded, and so is the time that a request and its answer may take.
@@ -26,6 +27,7 @@ final class HttpPort implements AutoCloseable {
     }
 
     private static final String LISTENER = "HTTP";
+    private static final int LARGE_BODIES = 4;
 
     private final OtherPort port;
     private final ExecutorService threads;
@@ -41,13 +43,15 @@ final class HttpPort implements AutoCloseable {
             throws BindFailure {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         TlsRefusals refusals = new TlsRefusals(LISTENER, metrics);
+        Semaphore largeBodies = new Semaphore(LARGE_BODIES);
         OtherPort port = OtherPort.open(
                 LISTENER,
                 address,
                 new OtherPort.Limits(limits.connections, limits.requestMs),
                 encryption,
                 refusals,
-                connection -> new HttpConnection(connection, limits, encryption, refusals, pages, threads).begin());
+                connection -> new HttpConnection(connection, limits, encryption, refusals, pages, threads, largeBodies)
+                        .begin());
         return new HttpPort(port, threads);
     }
 

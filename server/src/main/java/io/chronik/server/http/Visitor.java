@@ -20,7 +20,7 @@ public record Visitor(
         }
     }
 
-    static Visitor of(Request request) {
+    public static Visitor of(Request request) {
         InetAddress from = request.from();
         boolean isPrivate = request.isEncrypted() || from.isLoopbackAddress();
         return new Visitor(from, isPrivate, login(request.headers().get("Authorization")));

@@ -80,6 +80,15 @@ final class ClusterFamilies {
         int reported = 0;
         for (Group group : groups) {
             families.gauge("kafka_consumergroup_members", "Members.", group.members(), "consumergroup", group.name());
+            group.events()
+                    .forEach((event, count) -> families.counter(
+                            "chronik_consumergroup_events",
+                            "Of its timeline.",
+                            count,
+                            "consumergroup",
+                            group.name(),
+                            "event",
+                            event));
             Map<String, Sums> sums = new TreeMap<>();
             for (Offset offset : group.offsets()) {
                 if (reported++ >= MAX_GROUP_OFFSETS) return;
@@ -104,6 +113,12 @@ final class ClusterFamilies {
         families.gauge("kafka_consumergroup_current_offset", "Committed offset.", offset.committedOffset(), labels);
         if (offset.endOffset() >= 0)
             families.gauge("kafka_consumergroup_lag", "Messages behind the end of the partition.", lag(offset), labels);
+        if (offset.lagSeconds() >= 0)
+            families.gauge(
+                    "chronik_consumergroup_lag_seconds",
+                    "Age of the record to be read next.",
+                    offset.lagSeconds(),
+                    labels);
     }
 
     private static long lag(Offset offset) {

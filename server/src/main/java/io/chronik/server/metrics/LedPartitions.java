@@ -58,6 +58,10 @@ final class LedPartitions implements LeadershipListener {
         endedByTopic.merge(partition.topic(), messages, Long::sum);
     }
 
+    synchronized long messages() {
+        return ended + led.values().stream().mapToLong(Leadership::messages).sum();
+    }
+
     /// Topics that are not `here` any more have no series.
     synchronized void collect(Families families, Predicate<String> here) {
         endedByTopic.keySet().removeIf(here.negate());

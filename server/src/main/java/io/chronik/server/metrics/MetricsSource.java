@@ -1,6 +1,7 @@
 package io.chronik.server.metrics;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -71,15 +72,15 @@ public interface MetricsSource {
     /// partition, lately; NaN when none was.
     record Transactions(Optional<Integer> open, double loadMaxMs, double loadAvgMs) {}
 
-    /// A group whose coordinator is this node.
-    record Group(String name, int members, List<Offset> offsets) {
+    /// A group whose coordinator is this node. `events` counts those of its timeline, by their kind.
+    record Group(String name, int members, List<Offset> offsets, Map<String, Long> events) {
         public Group {
             offsets = List.copyOf(offsets);
         }
     }
 
-    /// `endOffset` is the partition's high watermark, or -1 when it is not known here: then there is no lag to tell.
-    record Offset(String topic, int partition, long committedOffset, long endOffset) {}
+    /// `endOffset` is the partition's high watermark. It and `lagSeconds` are -1 when they are not known.
+    record Offset(String topic, int partition, long committedOffset, long endOffset, long lagSeconds) {}
 
     /// What the Raft library measures, under its own names. `state` is its word for what this node is; rates are a
     /// second's, and NaN stands for the average of nothing.

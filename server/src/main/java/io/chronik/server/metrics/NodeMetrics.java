@@ -125,6 +125,14 @@ public final class NodeMetrics {
         storage.onSyncFailed();
     }
 
+    public long producedBytes() {
+        return topics.bytesIn();
+    }
+
+    public Traffic traffic() {
+        return new Traffic(System.nanoTime(), led.messages(), topics.bytesIn(), topics.bytesOut(), storage.fsyncs());
+    }
+
     /// The media type of a scrape.
     public String contentType() {
         return PrometheusTextFormatWriter.CONTENT_TYPE;

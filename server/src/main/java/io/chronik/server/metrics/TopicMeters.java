@@ -72,6 +72,14 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
         all.failedFetches.increment();
     }
 
+    long bytesIn() {
+        return all.bytesIn.sum();
+    }
+
+    long bytesOut() {
+        return all.bytesOut.sum();
+    }
+
     /// These are here: their series begin at 0, so that a rate has the first records too.
     void expect(Collection<String> topics) {
         topics.forEach(this::of);

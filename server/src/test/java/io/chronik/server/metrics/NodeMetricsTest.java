@@ -16,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -30,7 +31,8 @@ class NodeMetricsTest {
                     new Partition("a", 0, 1, 1, true, 1, 1, 1, 5, 100, 4096, new Undecided(12, 90_500, false)),
                     new Partition("a", 1, 1, 2, true, 3, 1, 2, 0, 20, 10, new Undecided(1, 2_000_000, true)),
                     new Partition("b", 0, -1, 1, false, 1, 1, 1, 0, 0, 0, Undecided.NONE)),
-            List.of(new Group("g", 2, List.of(new Offset("a", 0, 90, 100), new Offset("a", 1, 25, 20)))),
+            List.of(new Group(
+                    "g", 2, List.of(new Offset("a", 0, 90, 100, 7), new Offset("a", 1, 25, 20, 0)), Map.of())),
             new Transactions(Optional.of(3), 120, 80),
             true,
             1,
@@ -186,7 +188,8 @@ class NodeMetricsTest {
 
     @Test
     void aLagSumThatLacksPartitionsIsNotTold() throws Exception {
-        Group group = new Group("g", 1, List.of(new Offset("a", 0, 90, 100), new Offset("a", 1, 25, -1)));
+        Group group =
+                new Group("g", 1, List.of(new Offset("a", 0, 90, 100, 7), new Offset("a", 1, 25, -1, -1)), Map.of());
         State state = new State(
                 STATE.nodes(),
                 STATE.topics(),

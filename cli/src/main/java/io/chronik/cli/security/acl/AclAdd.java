@@ -1,8 +1,8 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.cli.client.Absent;
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.Answers;
 import io.chronik.cli.client.ItemResults;
 import io.chronik.server.security.rights.Rules;
 import java.util.ArrayList;

@@ -1,7 +1,9 @@
 package io.chronik.cli.security.acl;
 
+import io.chronik.admin.Answers;
+import io.chronik.admin.security.Listed;
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.Answers;
+import io.chronik.cli.output.Table;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -47,7 +49,20 @@ final class AclList extends AdministratorCommand {
                 user == null ? null : Words.principal(user), null, AclOperation.ANY, AclPermissionType.ANY);
         List<Listed> rules = Listed.sorted(Answers.await(
                 admin.describeAcls(new AclBindingFilter(about, entry)).values()));
-        output.show(rules, out -> Listed.table(rules).print(out));
+        output.show(rules, out -> table(rules).print(out));
         return 0;
+    }
+
+    static Table table(List<Listed> rules) {
+        Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "NAME", "PATTERN", "HOST");
+        rules.forEach(rule -> table.row(
+                rule.principal(),
+                rule.permission(),
+                rule.operation(),
+                rule.resource(),
+                rule.name(),
+                rule.pattern(),
+                rule.host()));
+        return table;
     }
 }

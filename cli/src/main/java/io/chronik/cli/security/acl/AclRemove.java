@@ -1,8 +1,9 @@
 package io.chronik.cli.security.acl;
 
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.security.Listed;
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.Answers;
-import io.chronik.cli.output.Failure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,7 +72,7 @@ final class AclRemove extends AdministratorCommand {
         if (removed.isEmpty())
             throw new Failure("there is no such rule; `chronik security acl list " + user + "` shows what there is");
         List<Listed> rules = Listed.sorted(removed);
-        output.show(rules, out -> Listed.table(rules).print(out));
+        output.show(rules, out -> AclList.table(rules).print(out));
         return 0;
     }
 

@@ -1,19 +1,14 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.cli.client.Answers;
-import io.chronik.cli.cluster.BrokerSettings;
-import io.chronik.cli.cluster.Members;
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Answers;
+import io.chronik.admin.cluster.BrokerSettings;
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.security.Listed;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.security.rights.Rules;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -29,7 +24,7 @@ public record ClusterRules(String mode, boolean count, boolean anonymousMayAll, 
         String mode = SecurityMode.of(settings);
         boolean named = !settings.getOrDefault("authorizer.class.name", "").isBlank();
         Rules rules = new Rules(
-                acls(admin),
+                Listed.acls(admin),
                 Rules.principals(settings.getOrDefault("super.users", "")),
                 Boolean.parseBoolean(settings.get("allow.everyone.if.no.acl.found")));
         return new ClusterRules(
@@ -39,16 +34,6 @@ public record ClusterRules(String mode, boolean count, boolean anonymousMayAll, 
     /// Those of a node that serves. All have the same, unless somebody has written them into the file of one.
     private static Map<String, String> settings(Admin admin) {
         return BrokerSettings.of(admin, Members.of(admin).spokesman().id());
-    }
-
-    /// None in a Kafka that has no authorizer.
-    private static Collection<AclBinding> acls(Admin admin) {
-        try {
-            return Answers.await(admin.describeAcls(AclBindingFilter.ANY).values());
-        } catch (Failure e) {
-            if (e.getCause() instanceof SecurityDisabledException) return List.of();
-            throw e;
-        }
     }
 
     private static boolean hasUsers(Admin admin) {

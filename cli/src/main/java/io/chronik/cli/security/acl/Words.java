@@ -1,6 +1,6 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.cli.output.DidYouMean;
+import io.chronik.admin.DidYouMean;
 import io.chronik.server.api.AuthorizedOperations;
 import java.util.Arrays;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.chronik.cli.security.check;
 
-import io.chronik.cli.client.Answers;
+import io.chronik.admin.Answers;
+import io.chronik.admin.cluster.BrokerSettings;
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.security.Users;
 import io.chronik.cli.client.Connection;
 import io.chronik.cli.client.Handshake;
-import io.chronik.cli.cluster.BrokerSettings;
-import io.chronik.cli.cluster.Members;
 import io.chronik.cli.cluster.NodeAdmins;
 import io.chronik.cli.security.acl.ClusterRules;
-import io.chronik.cli.security.user.Users;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.chronik.cli.security.tls;
 
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.BrokerSettings;
+import io.chronik.admin.security.Users;
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.Answers;
-import io.chronik.cli.cluster.BrokerSettings;
-import io.chronik.cli.output.Failure;
 import io.chronik.cli.security.user.Secrets;
-import io.chronik.cli.security.user.Users;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.cert.X509Certificate;

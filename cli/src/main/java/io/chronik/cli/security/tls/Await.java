@@ -1,6 +1,6 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

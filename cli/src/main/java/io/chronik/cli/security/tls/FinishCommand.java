@@ -1,7 +1,7 @@
 package io.chronik.cli.security.tls;
 
+import io.chronik.admin.Failure;
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.output.Failure;
 import io.chronik.metadata.security.SecurityMode;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.chronik.cli.security.tls;
 import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
 import static java.nio.file.attribute.PosixFilePermissions.fromString;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.server.text.TextFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package io.chronik.cli.security.tls;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

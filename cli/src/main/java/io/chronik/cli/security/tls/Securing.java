@@ -1,11 +1,11 @@
 package io.chronik.cli.security.tls;
 
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.BrokerSettings;
+import io.chronik.admin.cluster.Members;
 import io.chronik.cli.client.Connection;
 import io.chronik.cli.client.Handshake;
-import io.chronik.cli.cluster.BrokerSettings;
-import io.chronik.cli.cluster.Members;
 import io.chronik.cli.cluster.NodeAdmins;
-import io.chronik.cli.output.Failure;
 import io.chronik.metadata.security.SecurityMode;
 import java.io.IOException;
 import java.security.cert.X509Certificate;

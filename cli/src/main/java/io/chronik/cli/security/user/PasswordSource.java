@@ -1,6 +1,6 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.cli.output.Failure;
+import io.chronik.admin.Failure;
 import io.chronik.cli.output.Terminal;
 import io.chronik.server.text.TextFile;
 import java.io.BufferedReader;

@@ -1,6 +1,7 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.cli.client.Absent;
+import io.chronik.admin.Absent;
+import io.chronik.admin.security.Users;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.client.ItemResults;
 import io.chronik.cli.security.acl.ClusterRules;

@@ -1,5 +1,6 @@
 package io.chronik.cli.security.user;
 
+import io.chronik.admin.security.Users;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.output.Table;
 import io.chronik.cli.security.acl.ClusterRules;

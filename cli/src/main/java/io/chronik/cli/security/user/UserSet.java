@@ -1,7 +1,7 @@
 package io.chronik.cli.security.user;
 
+import io.chronik.admin.security.Users;
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.Answers;
 import io.chronik.cli.output.Table;
 import java.util.List;
 import java.util.Optional;
@@ -71,16 +71,13 @@ final class UserSet extends AdministratorCommand {
             throw new ParameterException(spec.commandLine(), "--generate makes a password, --password-file has one");
     }
 
-    /// Whatever else the user could log in with had the old password, and goes.
     @Override
     protected int run(Admin admin) {
-        List<ScramMechanism> before = Users.mechanisms(admin, user);
+        var _ = Users.all(admin); // Who has no right hears so before he types a password.
         String password = source.read(user);
         List<ScramMechanism> wanted =
                 mechanisms.stream().distinct().map(each -> each.kafka).toList();
-        for (ScramMechanism mechanism : wanted) Answers.await(Users.set(admin, user, mechanism, password));
-        for (ScramMechanism mechanism : before)
-            if (!wanted.contains(mechanism)) Answers.await(Users.delete(admin, user, mechanism));
+        Users.replace(admin, user, wanted, password);
         if (!user.matches("\\p{ASCII}*"))
             output.complain(user + " can log in by PLAIN only, behind TLS: SCRAM takes names in ASCII");
         Done done = new Done(

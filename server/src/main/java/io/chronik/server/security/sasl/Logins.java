@@ -4,12 +4,15 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.chronik.server.config.SaslConfig;
 import io.chronik.server.config.SaslConfig.Bearer;
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
@@ -25,6 +28,12 @@ public final class Logins implements AutoCloseable {
     private final LoginThreads threads = new LoginThreads();
     private final byte[] passwordKey = new byte[KEY_BYTES];
     private final List<SaslLogin> listeners = new CopyOnWriteArrayList<>();
+
+    /// Of the listeners whose settings name users.
+    private final List<Passwords> ofSettings = new CopyOnWriteArrayList<>();
+
+    /// `stillCounts` until the user is deleted or gets another password.
+    public record SignedIn(KafkaPrincipal principal, BooleanSupplier stillCounts) {}
 
     public Logins(Credentials credentials, LoginMeter meter) {
         this.credentials = credentials;
@@ -48,7 +57,9 @@ public final class Logins implements AutoCloseable {
         if (scram != null) return new ScramLogin(scram, credentials, decoys, threads);
         Bearer bearer = config.bearer();
         if (bearer != null && name.equals(OAuthBearerLoginModule.OAUTHBEARER_MECHANISM)) return bearer(bearer);
-        return new PlainLogin(new Passwords(config.plainUsers(), credentials, decoys, threads, passwordKey));
+        Passwords passwords = new Passwords(config.plainUsers(), credentials, decoys, threads, passwordKey);
+        if (!config.plainUsers().isEmpty()) ofSettings.add(passwords);
+        return new PlainLogin(passwords);
     }
 
     /// Whose name and password these are; for HTTP, where there is no SASL. May take some milliseconds.
@@ -56,6 +67,24 @@ public final class Logins implements AutoCloseable {
         return new Passwords(Map.of(), credentials, decoys, threads, passwordKey)
                 .check(user, password)
                 .map(KnownUser::principal);
+    }
+
+    /// The same for a session of the console, and for the users of all listeners.
+    public Optional<SignedIn> signIn(String user, String password) {
+        List<ByteBuffer> keys = storedKeys(user);
+        return byPassword(user, password)
+                .or(() -> ofSettings.stream()
+                        .flatMap(known -> known.check(user, password).stream())
+                        .map(KnownUser::principal)
+                        .findFirst())
+                .map(principal -> new SignedIn(principal, () -> keys.equals(storedKeys(user))));
+    }
+
+    private List<ByteBuffer> storedKeys(String user) {
+        return Stream.of(ScramMechanism.values())
+                .flatMap(mechanism -> credentials.ofUser(mechanism, user).stream())
+                .map(credential -> ByteBuffer.wrap(credential.storedKey()))
+                .toList();
     }
 
     private static Mechanism bearer(Bearer bearer) {

@@ -2,12 +2,17 @@ package io.chronik.server.security.tls;
 
 import io.chronik.server.net.Encryption;
 import io.chronik.server.net.OutgoingTls;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -18,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodesTls implements Encryption, OutgoingTls {
     private static final TlsOptions OPTIONS = new TlsOptions(ClientAuth.REQUIRE, List.of("TLSv1.3"), List.of());
 
-    private record State(Mode mode, boolean preferred, SslContext in, SslContext out, Optional<NodeName> self) {}
+    private record State(
+            Mode mode, boolean preferred, SslContext in, SslContext out, Optional<NodeName> self, KeyMaterial keys) {}
 
     private volatile @Nullable State state;
 
@@ -27,7 +33,8 @@ public final class NodesTls implements Encryption, OutgoingTls {
         if (keys.authorities().isEmpty())
             throw new BadKeys(
                     "nodes must know the authority that signs their certificates; set ssl.truststore.location");
-        state = new State(mode, preferred, OPTIONS.server(keys), OPTIONS.client(keys), NodeName.of(keys.certificate()));
+        state = new State(
+                mode, preferred, OPTIONS.server(keys), OPTIONS.client(keys), NodeName.of(keys.certificate()), keys);
     }
 
     @Override
@@ -51,6 +58,21 @@ public final class NodesTls implements Encryption, OutgoingTls {
         return known().out;
     }
 
+    /// For a client of Kafka's: the JDK's engine, whose handshake fails unless the other side is a node.
+    public SSLEngine checkingEngine() {
+        KeyMaterial keys = known().keys;
+        try {
+            return TlsOptions.forClient(keys)
+                    .trustManager(NodeTrust.of(keys, peer -> check(NodeName.of(peer))))
+                    .sslProvider(SslProvider.JDK)
+                    .protocols(OPTIONS.protocols())
+                    .build()
+                    .newEngine(ByteBufAllocator.DEFAULT);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("keys that serve between nodes are refused by the JDK", e);
+        }
+    }
+
     private State known() {
         State now = state;
         if (now == null) throw new IllegalStateException("this node has no certificate yet");
@@ -65,9 +87,12 @@ public final class NodesTls implements Encryption, OutgoingTls {
 
     @Override
     public void checkPeer(SSLSession session) {
+        check(nameOf(session));
+    }
+
+    private void check(Optional<NodeName> peer) {
         Optional<NodeName> self = known().self;
         if (self.isEmpty()) return;
-        Optional<NodeName> peer = nameOf(session);
         if (peer.isEmpty()) throw new IllegalArgumentException("the certificate is not that of a node");
         if (!peer.get().clusterId().equals(self.get().clusterId()))
             throw new IllegalArgumentException("the certificate is that of a node of another cluster: " + peer.get());

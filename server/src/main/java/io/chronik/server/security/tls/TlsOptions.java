@@ -38,12 +38,15 @@ record TlsOptions(ClientAuth clientAuth, List<String> protocols, List<String> ci
         return built(forServer(keys), keys, providerFor(keys));
     }
 
-    /// Names of hosts are not looked at: nodes are known by their ids.
     SslContext client(KeyMaterial keys) throws BadKeys {
-        SslContextBuilder builder = SslContextBuilder.forClient()
+        return built(forClient(keys), keys, providerFor(keys));
+    }
+
+    /// Names of hosts are not looked at: nodes are known by their ids.
+    static SslContextBuilder forClient(KeyMaterial keys) {
+        return SslContextBuilder.forClient()
                 .keyManager(keys.key(), keys.chain().toArray(X509Certificate[]::new))
                 .endpointIdentificationAlgorithm(null);
-        return built(builder, keys, providerFor(keys));
     }
 
     private SslContextBuilder forServer(KeyMaterial keys) {

@@ -1,0 +1,102 @@
+package io.chronik.admin;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// The fields of a JSON object that a person wrote: strings as what they say, all else as it is written. What is wrong
+/// with one is a [Failure] that names it.
+public record JsonObject(Map<String, Optional<String>> fields) {
+    public static final JsonObject EMPTY = new JsonObject(Map.of());
+
+    private static final JsonFactory JSON = new JsonFactory();
+    private static final int MAX_FIELDS = 1_000;
+
+    /// Objects one after the other, or in an array.
+    public static List<JsonObject> parseAll(String text, int most) {
+        List<JsonObject> objects = new ArrayList<>();
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text.toCharArray())) {
+            for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                if (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) continue;
+                if (token != JsonToken.START_OBJECT)
+                    throw new Failure("line " + json.currentLocation().getLineNr() + ": a JSON object is expected");
+                if (objects.size() == most) throw new Failure("more JSON objects than " + most);
+                objects.add(read(json, text));
+            }
+            return objects;
+        } catch (JacksonException e) {
+            String line =
+                    e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
+            throw new Failure(line + "no JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    public static JsonObject parse(String text) {
+        return parseAll(text, 1).stream().findFirst().orElse(EMPTY);
+    }
+
+    private static JsonObject read(JsonParser json, String text) {
+        Map<String, Optional<String>> fields = new LinkedHashMap<>();
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
+            if (fields.size() == MAX_FIELDS) throw new Failure("a JSON object has more fields than " + MAX_FIELDS);
+            JsonToken token = json.nextToken();
+            if (token.isStructStart()) {
+                int from = (int) json.currentTokenLocation().getCharOffset();
+                json.skipChildren();
+                fields.put(name, Optional.of(text.substring(from, (int)
+                        json.currentLocation().getCharOffset())));
+            } else {
+                fields.put(name, token == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(json.getString()));
+            }
+        }
+        return new JsonObject(fields);
+    }
+
+    /// Also when it is null.
+    public boolean has(String name) {
+        return fields.containsKey(name);
+    }
+
+    public Optional<String> find(String name) {
+        return fields.getOrDefault(name, Optional.empty());
+    }
+
+    public String text(String name) {
+        return find(name).orElseThrow(() -> new Failure(name + " is missing"));
+    }
+
+    public Optional<Long> number(String name, long least, long most) {
+        return find(name).map(String::strip).map(text -> {
+            if (!text.matches("-?[0-9]{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > most)
+                throw new Failure(name + " is a whole number from " + least + " to " + most + ", not " + text);
+            return Long.valueOf(text);
+        });
+    }
+
+    /// The first of `choices` when there is none.
+    public String oneOf(String name, String... choices) {
+        String text = find(name).orElse(choices[0]);
+        if (!List.of(choices).contains(text))
+            throw new Failure(name + " is one of " + String.join(", ", choices) + ", not " + text);
+        return text;
+    }
+
+    public JsonObject object(String name) {
+        return objects(name).stream().findFirst().orElse(EMPTY);
+    }
+
+    public List<JsonObject> objects(String name) {
+        try {
+            return parseAll(find(name).orElse(""), MAX_FIELDS);
+        } catch (Failure e) {
+            throw new Failure(name + ": " + e.getMessage(), e);
+        }
+    }
+}

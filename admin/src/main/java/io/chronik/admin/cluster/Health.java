@@ -1,0 +1,66 @@
+package io.chronik.admin.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.Node;
+
+/// How a cluster is. `problems` is empty when healthy: everything is served. With `warnings` it is, but with less
+/// in reserve. `status` is `healthy`, `degraded` or `unhealthy`.
+public record Health(
+        String status,
+        boolean healthy,
+        int nodes,
+        List<Integer> fenced,
+        int partitions,
+        List<String> problems,
+        List<String> warnings,
+        List<String> offline,
+        List<String> underMinInSync,
+        List<String> underReplicated) {
+
+    public static Health of(Members members, PartitionHealth partitions) {
+        List<String> problems = problems(members, partitions);
+        List<String> warnings = warnings(members, partitions);
+        String served = warnings.isEmpty() ? "healthy" : "degraded";
+        return new Health(
+                problems.isEmpty() ? served : "unhealthy",
+                problems.isEmpty(),
+                members.nodes().size(),
+                members.nodes().stream().filter(Node::isFenced).map(Node::id).toList(),
+                partitions.partitions(),
+                problems,
+                warnings,
+                partitions.leaderless(),
+                partitions.underMinInSync(),
+                partitions.underReplicated());
+    }
+
+    public static List<String> problems(Members members, PartitionHealth partitions) {
+        List<String> problems = new ArrayList<>();
+        if (members.active().isEmpty()) {
+            problems.add("no node is registered and alive");
+        }
+        if (members.controller() == null) {
+            problems.add("no controller is elected");
+        }
+        partitions.leaderless().forEach(partition -> problems.add("partition " + partition + " has no leader"));
+        partitions
+                .underMinInSync()
+                .forEach(partition ->
+                        problems.add("partition " + partition + " has too few replicas in sync for acks=all"));
+        return problems;
+    }
+
+    private static List<String> warnings(Members members, PartitionHealth partitions) {
+        List<String> warnings = new ArrayList<>();
+        members.nodes().stream()
+                .filter(Node::isFenced)
+                .forEach(node -> warnings.add("node " + node.id() + " is fenced: registered, and not heard of"));
+        int behind = partitions.underReplicated().size();
+        if (behind > 0) {
+            warnings.add(
+                    behind + (behind == 1 ? " partition has" : " partitions have") + " replicas that are not in sync");
+        }
+        return warnings;
+    }
+}

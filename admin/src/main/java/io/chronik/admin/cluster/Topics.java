@@ -1,0 +1,87 @@
+package io.chronik.admin.cluster;
+
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.JsonObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/// What the cluster says about all of its topics.
+public final class Topics {
+    private Topics() {}
+
+    /// Internal ones too. One that is deleted meanwhile is left out.
+    public static Collection<TopicDescription> all(Admin admin) {
+        Collection<String> names = Answers.await(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        return existing(admin, names);
+    }
+
+    /// Those of `names` that there are, and that may be seen.
+    public static List<TopicDescription> existing(Admin admin, Collection<String> names) {
+        List<TopicDescription> found = new ArrayList<>();
+        for (var answer : admin.describeTopics(names).topicNameValues().values()) {
+            try {
+                found.add(Answers.await(answer));
+            } catch (Failure e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException
+                        || e.getCause() instanceof TopicAuthorizationException)) throw e;
+            }
+        }
+        return found;
+    }
+
+    /// Of the partitions that have one.
+    public static Map<TopicPartition, Node> leaders(Collection<TopicDescription> topics) {
+        Map<TopicPartition, Node> leaders = new LinkedHashMap<>();
+        for (TopicDescription topic : topics) {
+            for (TopicPartitionInfo partition : topic.partitions()) {
+                Node leader = partition.leader();
+                if (leader != null && !leader.isEmpty())
+                    leaders.put(new TopicPartition(topic.name(), partition.partition()), leader);
+            }
+        }
+        return leaders;
+    }
+
+    /// Those that a person named. One that does not exist is a `Failure` that offers near names.
+    public static Map<String, TopicDescription> named(Admin admin, Collection<String> names) {
+        var answers = admin.describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                .topicNameValues();
+        Map<String, TopicDescription> found = new TreeMap<>();
+        for (String name : names) {
+            try {
+                found.put(name, Answers.await(Answers.about(name, answers)));
+            } catch (Failure e) {
+                throw e.getCause() == null ? e : Absent.failure(admin, Absent.Noun.topic, name, e.getCause());
+            }
+        }
+        return found;
+    }
+
+    /// One to be created, by the fields `topic`, `partitions`, `replicas` and `configs`.
+    public static NewTopic described(JsonObject json) {
+        Map<String, String> configs = new TreeMap<>();
+        json.object("configs").fields().forEach((name, value) -> value.ifPresent(text -> configs.put(name, text)));
+        return new NewTopic(
+                        json.text("topic"),
+                        json.number("partitions", 1, Integer.MAX_VALUE).map(Long::intValue),
+                        json.number("replicas", 1, Short.MAX_VALUE).map(Long::shortValue))
+                .configs(configs);
+    }
+}

@@ -1,0 +1,63 @@
+package io.chronik.admin.group;
+
+import io.chronik.admin.Note;
+import io.chronik.admin.Wire;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.requests.DescribeGroupsRequest;
+import org.apache.kafka.common.requests.DescribeGroupsResponse;
+
+/// What the coordinator of a group has seen of it, the oldest first. It begins anew when another node coordinates.
+public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Note.Writing {
+    public static final GroupHistory NONE = new GroupHistory(List.of(), List.of());
+
+    /// `event` is `joined`, `rejoined`, `left`, `fenced`, `expired` or `reset`.
+    public record Event(long timeMs, String event, String memberId, String clientId, String host, String reason)
+            implements Note.Writing {
+        @Override
+        public void to(DataOutput out) throws IOException {
+            out.writeLong(timeMs);
+            for (String text : List.of(event, memberId, clientId, host, reason)) out.writeUTF(text);
+        }
+
+        static Event from(DataInput in) throws IOException {
+            return new Event(in.readLong(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF(), in.readUTF());
+        }
+    }
+
+    /// Over all partitions.
+    public record Lag(long timeMs, long records) implements Note.Writing {
+        @Override
+        public void to(DataOutput out) throws IOException {
+            out.writeLong(timeMs);
+            out.writeLong(records);
+        }
+
+        static Lag from(DataInput in) throws IOException {
+            return new Lag(in.readLong(), in.readLong());
+        }
+    }
+
+    /// Empty where the coordinator keeps none.
+    public static Optional<GroupHistory> of(Wire wire, ConsumerGroupDescription group) {
+        if (group.coordinator() == null) return Optional.empty();
+        var asked = Note.askIn(new DescribeGroupsRequestData().setGroups(List.of(group.groupId())));
+        var answer =
+                wire.ask(group.coordinator(), new DescribeGroupsRequest.Builder(asked), DescribeGroupsResponse.class);
+        return answer.data().groups().stream()
+                .findFirst()
+                .flatMap(described -> Note.read(
+                        described, in -> new GroupHistory(Note.readAll(in, Event::from), Note.readAll(in, Lag::from))));
+    }
+
+    @Override
+    public void to(DataOutput out) throws IOException {
+        Note.writeAll(out, timeline);
+        Note.writeAll(out, lags);
+    }
+}

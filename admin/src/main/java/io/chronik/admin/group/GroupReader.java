@@ -1,0 +1,169 @@
+package io.chronik.admin.group;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Offsets;
+import io.chronik.admin.Wire;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.record.Leader;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/// Finds out how far behind groups are. For one question: it keeps what it has heard of partitions.
+public final class GroupReader {
+    private final Admin admin;
+    private final Wire wire;
+    private final long patienceMs;
+    private final Map<TopicPartition, Node> leaders = new HashMap<>();
+    private final Map<TopicPartition, Long> starts = new HashMap<>();
+    private final Map<TopicPartition, Long> ends = new HashMap<>();
+    private final Set<String> unreadable = new HashSet<>();
+    private long readingNs;
+
+    /// Each lag in seconds takes the reading of a record. After `patienceMs` of that the others stay unknown.
+    public GroupReader(Admin admin, Wire wire, long patienceMs) {
+        this.admin = admin;
+        this.wire = wire;
+        this.patienceMs = patienceMs;
+    }
+
+    /// With what the asker may do to it. One that does not exist is a `Failure` that offers near names.
+    public static ConsumerGroupDescription named(Admin admin, String group) {
+        var answers = admin.describeConsumerGroups(
+                List.of(group), new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true));
+        try {
+            return Answers.await(Answers.about(group, answers.describedGroups()));
+        } catch (Failure e) {
+            throw e.getCause() == null ? e : Absent.failure(admin, Absent.Noun.group, group, e.getCause());
+        }
+    }
+
+    public List<GroupDetails> details(List<ConsumerGroupDescription> groups) {
+        Map<String, ListConsumerGroupOffsetsSpec> all = new HashMap<>();
+        groups.forEach(group -> all.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
+        var commits = Answers.await(admin.listConsumerGroupOffsets(all).all());
+        Set<TopicPartition> partitions = new HashSet<>();
+        commits.values().forEach(ofGroup -> partitions.addAll(ofGroup.keySet()));
+        groups.forEach(group -> partitions.addAll(owners(group).keySet()));
+        askAbout(partitions);
+        return groups.stream()
+                .map(group -> detailsOf(group, present(Answers.about(group.groupId(), commits))))
+                .toList();
+    }
+
+    /// The client has nulls for partitions without an offset.
+    static Map<TopicPartition, OffsetAndMetadata> present(Map<TopicPartition, OffsetAndMetadata> commits) {
+        Map<TopicPartition, OffsetAndMetadata> present = new HashMap<>(commits);
+        present.values().removeIf(Objects::isNull);
+        return present;
+    }
+
+    private static Map<TopicPartition, MemberDescription> owners(ConsumerGroupDescription group) {
+        Map<TopicPartition, MemberDescription> owners = new HashMap<>();
+        group.members().forEach(member -> member.assignment().topicPartitions().forEach(p -> owners.put(p, member)));
+        return owners;
+    }
+
+    private void askAbout(Set<TopicPartition> partitions) {
+        leaders.putAll(Topics.leaders(Topics.existing(
+                admin, partitions.stream().map(TopicPartition::topic).distinct().toList())));
+        leaders.keySet().retainAll(partitions);
+        Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
+        starts.putAll(offsets.startsOfExisting(leaders.keySet()));
+        ends.putAll(offsets.endsOfExisting(leaders.keySet()));
+    }
+
+    private GroupDetails detailsOf(ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> commits) {
+        Map<TopicPartition, MemberDescription> owners = owners(group);
+        List<GroupDetails.Row> rows = Stream.concat(owners.keySet().stream(), commits.keySet().stream())
+                .distinct()
+                .sorted(GroupDetails.BY_NAME)
+                .map(partition -> row(partition, commits.get(partition), owners.get(partition)))
+                .toList();
+        long lag = 0;
+        Long seconds = 0L;
+        for (GroupDetails.Row row : rows) {
+            if (row.currentOffset() == null) continue;
+            lag += requireNonNullElse(row.lag(), 0L);
+            seconds = seconds == null || row.lagSeconds() == null
+                    ? null
+                    : Long.valueOf(Math.max(seconds, row.lagSeconds()));
+        }
+        Node coordinator = group.coordinator();
+        return new GroupDetails(
+                group.groupId(),
+                coordinator == null ? null : coordinator.host() + ":" + coordinator.port(),
+                coordinator == null ? null : coordinator.id(),
+                group.type().toString(),
+                group.groupState().toString(),
+                group.partitionAssignor(),
+                group.members().size(),
+                lag,
+                rows,
+                seconds,
+                trend(group),
+                ResetMark.undo(commits).isPresent());
+    }
+
+    private @Nullable Trend trend(ConsumerGroupDescription group) {
+        try {
+            return GroupHistory.of(wire, group)
+                    .flatMap(history -> Trend.of(history.lags()))
+                    .orElse(null);
+        } catch (Failure unanswered) {
+            return null;
+        }
+    }
+
+    private GroupDetails.Row row(
+            TopicPartition partition, @Nullable OffsetAndMetadata commit, @Nullable MemberDescription owner) {
+        Long end = ends.get(partition);
+        return new GroupDetails.Row(
+                partition.topic(),
+                partition.partition(),
+                commit == null ? null : commit.offset(),
+                starts.get(partition),
+                end,
+                commit == null || end == null ? null : Math.max(0, end - commit.offset()),
+                owner == null ? null : owner.consumerId(),
+                owner == null ? null : owner.groupInstanceId().orElse(null),
+                owner == null ? null : owner.clientId(),
+                owner == null ? null : owner.host(),
+                commit == null || end == null ? null : lagSeconds(partition, commit.offset(), end));
+    }
+
+    private @Nullable Long lagSeconds(TopicPartition partition, long committed, long end) {
+        if (committed >= end) return 0L;
+        if (unreadable.contains(partition.topic()) || TimeUnit.NANOSECONDS.toMillis(readingNs) > patienceMs)
+            return null;
+        long beginNs = System.nanoTime();
+        try {
+            Leader leader = new Leader(wire, Answers.about(partition, leaders), IsolationLevel.READ_UNCOMMITTED);
+            return Waiting.at(leader.log(partition), committed).seconds(System.currentTimeMillis());
+        } catch (Failure refused) {
+            unreadable.add(partition.topic());
+            return null;
+        } finally {
+            readingNs += System.nanoTime() - beginNs;
+        }
+    }
+}

@@ -1,0 +1,191 @@
+package io.chronik.admin.group;
+
+import io.chronik.admin.Absent;
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Offsets;
+import io.chronik.admin.StartPoint;
+import io.chronik.admin.cluster.Topics;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
+import org.jspecify.annotations.Nullable;
+
+/// Moves the committed offsets of a group: first a plan, which changes nothing, then its doing.
+public record OffsetReset(Admin admin, String group) {
+    /// One partition's move. `from` is null where nothing was committed, `to` where nothing will be. `readAgain` and
+    /// `skipped` count offsets.
+    public record Move(
+            String topic,
+            int partition,
+            @Nullable Long from,
+            @Nullable Long to,
+            long readAgain,
+            long skipped) {
+        static Move of(TopicPartition partition, @Nullable Long from, @Nullable Long to) {
+            long ahead = from == null || to == null ? 0 : to - from;
+            return new Move(
+                    partition.topic(), partition.partition(), from, to, Math.max(0, -ahead), Math.max(0, ahead));
+        }
+    }
+
+    /// Without `arguments`, of all partitions with a committed offset.
+    public List<Move> plan(ResetTarget target, List<PartitionsArgument> arguments) {
+        Map<TopicPartition, OffsetAndMetadata> commits = commits();
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        commits.forEach((partition, at) -> committed.put(partition, at.offset()));
+        List<TopicPartition> partitions = partitions(arguments, committed);
+        Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
+        return switch (target) {
+            case ResetTarget.Place(StartPoint point) -> moves(committed, offsets.of(point, partitions));
+            case ResetTarget.Shift(long by) -> moves(committed, shifted(offsets, partitions, committed, by));
+            case ResetTarget.Undo() -> {
+                if (!arguments.isEmpty()) throw new Failure("a reset is undone as a whole: name no topic");
+                yield ResetMark.undo(commits)
+                        .orElseThrow(
+                                () -> new Failure("group " + group + " has no reset to undo, or has committed since"));
+            }
+        };
+    }
+
+    private static List<Move> moves(Map<TopicPartition, Long> from, Map<TopicPartition, Long> to) {
+        return to.keySet().stream()
+                .map(partition -> Move.of(partition, from.get(partition), to.get(partition)))
+                .toList();
+    }
+
+    /// Refused while the group has members. Each offset remembers where it was, for an undo.
+    public void apply(List<Move> moves) {
+        requireNoMembers();
+        long number = ResetMark.lastNumber(commits()) + 1;
+        int count = (int) moves.stream().filter(move -> move.to != null).count();
+        Map<TopicPartition, OffsetAndMetadata> set = new HashMap<>();
+        Set<TopicPartition> unset = new HashSet<>();
+        for (Move move : moves) {
+            TopicPartition partition = new TopicPartition(move.topic, move.partition);
+            if (move.to == null) unset.add(partition);
+            else
+                set.put(
+                        partition,
+                        new OffsetAndMetadata(move.to, new ResetMark(number, count, move.from, move.to).text()));
+        }
+        if (!set.isEmpty()) commit(set);
+        if (!unset.isEmpty())
+            Answers.await(admin.deleteConsumerGroupOffsets(group, unset).all());
+    }
+
+    /// Where `offset.metadata.max.bytes` leaves no room for marks, there is no undo.
+    private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        try {
+            Answers.await(admin.alterConsumerGroupOffsets(group, offsets).all());
+        } catch (Failure e) {
+            if (!(e.getCause() instanceof OffsetMetadataTooLarge)) throw e;
+            offsets.replaceAll((_, marked) -> new OffsetAndMetadata(marked.offset()));
+            Answers.await(admin.alterConsumerGroupOffsets(group, offsets).all());
+        }
+    }
+
+    /// Empty for a group that does not exist: resetting makes it.
+    private Map<TopicPartition, OffsetAndMetadata> commits() {
+        try {
+            return GroupReader.present(
+                    Answers.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
+        } catch (Failure e) {
+            if (e.getCause() instanceof GroupIdNotFoundException) return Map.of();
+            throw e;
+        }
+    }
+
+    private List<TopicPartition> partitions(List<PartitionsArgument> arguments, Map<TopicPartition, Long> committed) {
+        TreeSet<TopicPartition> partitions = new TreeSet<>(GroupDetails.BY_NAME);
+        if (arguments.isEmpty()) {
+            partitions.addAll(committed.keySet());
+        } else {
+            partitions.addAll(existing(arguments));
+        }
+        if (partitions.isEmpty()) {
+            var described = admin.describeConsumerGroups(List.of(group)).describedGroups();
+            try {
+                Answers.await(Answers.about(group, described));
+            } catch (Failure e) {
+                throw e.getCause() == null ? e : absent(e.getCause());
+            }
+            throw new Failure("group " + group + " has no committed offsets; name topics with -t");
+        }
+        return new ArrayList<>(partitions);
+    }
+
+    private Failure absent(Throwable cause) {
+        return new Failure(Absent.reason(admin, Absent.Noun.group, group, cause) + " (-t TOPIC makes it)", cause);
+    }
+
+    private List<TopicPartition> existing(List<PartitionsArgument> arguments) {
+        List<String> topics =
+                arguments.stream().map(PartitionsArgument::topic).distinct().toList();
+        Map<String, TopicDescription> found = Topics.named(admin, topics);
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (PartitionsArgument argument : arguments) {
+            int count = Answers.about(argument.topic(), found).partitions().size();
+            argument.partitions().stream()
+                    .filter(p -> p < 0 || p >= count)
+                    .findFirst()
+                    .ifPresent(missing -> {
+                        throw new Failure(
+                                "topic " + argument.topic() + " has no partition " + missing + "; it has " + count);
+                    });
+            for (int partition = 0; partition < count; partition++) {
+                if (argument.includes(partition)) {
+                    partitions.add(new TopicPartition(argument.topic(), partition));
+                }
+            }
+        }
+        return partitions;
+    }
+
+    private Map<TopicPartition, Long> shifted(
+            Offsets offsets, List<TopicPartition> partitions, Map<TopicPartition, Long> committed, long by) {
+        Map<TopicPartition, Long> starts = offsets.starts(partitions);
+        Map<TopicPartition, Long> ends = offsets.ends(partitions);
+        Map<TopicPartition, Long> shifted = new LinkedHashMap<>();
+        for (TopicPartition partition : partitions) {
+            Long at = committed.get(partition);
+            if (at == null) {
+                throw new Failure("group " + group + " has nothing committed for " + partition + " to shift from");
+            }
+            long start = starts.getOrDefault(partition, 0L);
+            shifted.put(partition, Math.clamp(at + by, start, Math.max(start, ends.getOrDefault(partition, start))));
+        }
+        return shifted;
+    }
+
+    /// The coordinator refuses anyway, with a less helpful error.
+    private void requireNoMembers() {
+        ConsumerGroupDescription description;
+        try {
+            description = Answers.await(Answers.about(
+                    group, admin.describeConsumerGroups(List.of(group)).describedGroups()));
+        } catch (Failure e) {
+            if (e.getCause() instanceof GroupIdNotFoundException) {
+                return;
+            }
+            throw e;
+        }
+        if (!description.members().isEmpty()) {
+            throw new Failure("group " + group + " is " + description.groupState() + " with "
+                    + description.members().size() + " members; stop them first");
+        }
+    }
+}

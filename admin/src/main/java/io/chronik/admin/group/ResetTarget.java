@@ -1,0 +1,29 @@
+package io.chronik.admin.group;
+
+import io.chronik.admin.StartPoint;
+import java.time.Instant;
+import java.util.Locale;
+
+/// Where a group's committed offsets move to.
+public sealed interface ResetTarget {
+    /// A place in each partition.
+    record Place(StartPoint point) implements ResetTarget {}
+
+    /// `by` offsets from the committed one; negative goes back.
+    record Shift(long by) implements ResetTarget {}
+
+    /// Where they were before the last reset.
+    record Undo() implements ResetTarget {}
+
+    static ResetTarget parse(String text, Instant now) {
+        if (text.equalsIgnoreCase("undo")) return new Undo();
+        if (text.toLowerCase(Locale.ROOT).startsWith("shift:")) {
+            try {
+                return new Shift(Long.parseLong(text.substring("shift:".length())));
+            } catch (NumberFormatException e) {
+                throw new IllegalArgumentException("'" + text + "': write shift:-10 or shift:+10", e);
+            }
+        }
+        return new Place(StartPoint.parse(text, now));
+    }
+}

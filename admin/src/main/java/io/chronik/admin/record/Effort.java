@@ -1,0 +1,12 @@
+package io.chronik.admin.record;
+
+/// What a search has read so far.
+final class Effort {
+    long records;
+
+    /// Unpacked.
+    long bytes;
+
+    /// Batches that were passed over: see [Batches#MAX_UNPACKED_BYTES].
+    int tooLarge;
+}

@@ -1,0 +1,44 @@
+package io.chronik.admin.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.JsonObject;
+import java.util.Base64;
+import java.util.HexFormat;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
+
+/// A record to be produced, from JSON of the form that `chronik consume` prints. A key or value may also be JSON
+/// itself. Other fields are overlooked.
+public record NewRecord(@Nullable Integer partition, SimpleRecord record) {
+    public static NewRecord of(JsonObject json, long nowMs) {
+        Header[] headers = json.objects("headers").stream()
+                .map(header -> new RecordHeader(header.text("key"), bytes(header, "value")))
+                .toArray(Header[]::new);
+        if (!json.has("value")) throw new Failure("value is missing; null makes a tombstone");
+        return new NewRecord(
+                json.number("partition", 0, Integer.MAX_VALUE)
+                        .map(Long::intValue)
+                        .orElse(null),
+                new SimpleRecord(nowMs, bytes(json, "key"), bytes(json, "value"), headers));
+    }
+
+    private static byte @Nullable [] bytes(JsonObject json, String name) {
+        String text = json.find(name).orElse(null);
+        if (text == null) return null;
+        String encoding = json.find(name + "Encoding").orElse("text");
+        try {
+            return switch (encoding) {
+                case "text" -> text.getBytes(UTF_8);
+                case "base64" -> Base64.getDecoder().decode(text.replaceAll("\\s", ""));
+                case "hex" -> HexFormat.of().parseHex(text.replaceAll("\\s", ""));
+                default -> throw new Failure(name + "Encoding is text, base64 or hex, not " + encoding);
+            };
+        } catch (IllegalArgumentException e) {
+            throw new Failure(name + " is no " + encoding + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.chronik.admin.record;
+
+import io.chronik.admin.Failure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+
+/// One page of the records that match, from several partitions: each in its order, and among them by time. It keeps
+/// nothing for the next page but a position in each, so that a long search is many short ones.
+public final class Search {
+    private Search() {}
+
+    /// @param backwards the newest first
+    /// @param limit records of a page
+    /// @param shownBytes of each key and value
+    public record Terms(Filter filter, boolean backwards, int limit, int shownBytes) {}
+
+    /// Offsets `[from, end)` of a partition.
+    public record Stretch(Log log, long from, long end) {}
+
+    /// @param positions by partition, the `from` of the next page, or backwards its `end`
+    /// @param tooLarge batches that were passed over because they unpack to too much
+    public record Page(
+            List<Found> records,
+            Map<Integer, Long> positions,
+            long offsetsLeft,
+            long scannedRecords,
+            long scannedBytes,
+            int tooLarge) {}
+
+    /// Ends when the page is full, nothing is left, or `goOn` says so, given the bytes that were read. Each partition
+    /// takes one step in any case, so that pages get on whatever the budget is.
+    public static Page page(List<Stretch> stretches, Terms terms, LongPredicate goOn) {
+        Effort effort = new Effort();
+        int share = Math.ceilDiv(terms.limit, Math.max(1, stretches.size()));
+        List<Walk> walks = stretches.stream()
+                .map(stretch -> new Walk(stretch, terms, share, effort))
+                .toList();
+        Comparator<Walk> byTime = Comparator.comparingLong(Walk::timeMs).thenComparingInt(Walk::partition);
+        PriorityQueue<Walk> open = new PriorityQueue<>(terms.backwards ? byTime.reversed() : byTime);
+        for (Walk walk : walks) {
+            if (walk.offsetsLeft() > 0) walk.step();
+            if (walk.offsetsLeft() > 0) open.add(walk);
+        }
+        List<Found> records = new ArrayList<>();
+        while (!open.isEmpty() && records.size() < terms.limit) {
+            Walk first = open.remove();
+            Found match = first.take();
+            if (match != null) records.add(match);
+            else if (goOn.test(effort.bytes)) first.step();
+            else break;
+            if (first.offsetsLeft() > 0) open.add(first);
+        }
+        Map<Integer, Long> positions = new TreeMap<>();
+        walks.forEach(walk -> positions.put(walk.partition(), walk.position()));
+        return new Page(
+                records,
+                positions,
+                walks.stream().mapToLong(Walk::offsetsLeft).sum(),
+                effort.records,
+                effort.bytes,
+                effort.tooLarge);
+    }
+
+    /// The record at `offset`, or the next that there is.
+    public static Optional<Found> first(Log log, long offset, int shownBytes) {
+        Page page = page(
+                List.of(new Stretch(log, offset, Long.MAX_VALUE)),
+                new Terms(Filter.ALL, false, 1, shownBytes),
+                bytes -> bytes < Batches.MAX_UNPACKED_BYTES);
+        if (page.tooLarge > 0)
+            throw new Failure(
+                    "the batch at offset " + offset + " unpacks to more than 32 MiB; read it with `chronik consume`");
+        return page.records.stream().findFirst();
+    }
+}

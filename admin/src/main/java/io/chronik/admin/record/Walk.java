@@ -1,0 +1,118 @@
+package io.chronik.admin.record;
+
+import java.util.ArrayDeque;
+import java.util.LongSummaryStatistics;
+import org.jspecify.annotations.Nullable;
+
+/// The way of a search through one partition, in steps that grow from a few records to some megabytes. It holds the
+/// matches of its last step, and nothing else.
+final class Walk {
+    private static final int LEAST_BYTES = 16 << 10;
+    private static final int MOST_BYTES = 1 << 20;
+
+    /// A step backwards that has read more is given up for a shorter one.
+    private static final int TOO_MANY_BYTES = 16 << 20;
+
+    private final Log log;
+    private final Search.Terms terms;
+    private final Effort effort;
+    private final ArrayDeque<Found> matches = new ArrayDeque<>();
+
+    /// `[from, end)` has not been looked at.
+    private long from;
+
+    private long end;
+    private long reachedMs;
+    private int mostMatches;
+    private long stepOffsets;
+    private int readBytes = LEAST_BYTES;
+
+    /// `share`: how many matches it is expected to give.
+    Walk(Search.Stretch stretch, Search.Terms terms, int share, Effort effort) {
+        this.log = stretch.log();
+        this.from = stretch.from();
+        this.end = stretch.end();
+        this.terms = terms;
+        this.effort = effort;
+        this.mostMatches = share;
+        this.stepOffsets = share;
+        this.reachedMs = terms.backwards() ? Long.MAX_VALUE : Long.MIN_VALUE;
+    }
+
+    int partition() {
+        return log.partition();
+    }
+
+    /// That of its next match, or of the last record that it has looked at.
+    long timeMs() {
+        return matches.isEmpty() ? reachedMs : matches.getFirst().timestamp();
+    }
+
+    @Nullable
+    Found take() {
+        return matches.pollFirst();
+    }
+
+    /// Where a later search goes on, so that it finds what was not taken.
+    long position() {
+        if (matches.isEmpty()) return terms.backwards() ? end : from;
+        return matches.getFirst().offset() + (terms.backwards() ? 1 : 0);
+    }
+
+    long offsetsLeft() {
+        return Math.max(0, terms.backwards() ? position() - from : end - position());
+    }
+
+    /// When all matches are taken, and offsets are left.
+    void step() {
+        if (terms.backwards()) {
+            while (!stepBack()) stepOffsets = Math.max(1, stepOffsets / 8);
+        } else {
+            stepOn();
+        }
+        if (matches.size() == mostMatches) mostMatches = Math.min(terms.limit(), 2 * mostMatches);
+    }
+
+    private void stepOn() {
+        from = read(from).show(from, end, record -> {
+            reachedMs = record.timestamp();
+            if (terms.filter().matches(record)) matches.addLast(found(record));
+            return matches.size() < mostMatches;
+        });
+    }
+
+    /// A log is read forwards only: this reads its last offsets so, and keeps their last matches.
+    private boolean stepBack() {
+        long begin = Math.max(from, end - stepOffsets);
+        long bytesBefore = effort.bytes;
+        LongSummaryStatistics times = new LongSummaryStatistics();
+        ArrayDeque<Stored> last = new ArrayDeque<>();
+        for (long at = begin; at < end; ) {
+            if (effort.bytes - bytesBefore > TOO_MANY_BYTES) return false;
+            at = read(at).show(at, end, record -> {
+                times.accept(record.timestamp());
+                if (terms.filter().matches(record)) last.addFirst(record);
+                if (last.size() > mostMatches) last.removeLast();
+                return true;
+            });
+        }
+        last.forEach(record -> matches.addLast(found(record)));
+        boolean isFull = last.size() == mostMatches;
+        long reached = isFull ? last.getLast().offset() : begin;
+        stepOffsets = (end - reached)
+                * Math.clamp(TOO_MANY_BYTES / 2 / Math.max(1, effort.bytes - bytesBefore), 1, last.isEmpty() ? 8 : 2);
+        end = reached;
+        reachedMs = isFull ? last.getLast().timestamp() : Math.min(reachedMs, times.getMin());
+        return true;
+    }
+
+    private Batches read(long offset) {
+        Log.Piece piece = log.read(offset, readBytes);
+        readBytes = Math.min(MOST_BYTES, 2 * readBytes);
+        return new Batches(piece, effort);
+    }
+
+    private Found found(Stored record) {
+        return Found.of(log.partition(), record, terms.shownBytes());
+    }
+}

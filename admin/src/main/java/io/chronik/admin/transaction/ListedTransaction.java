@@ -1,0 +1,99 @@
+package io.chronik.admin.transaction;
+
+import io.chronik.admin.Answers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TransactionDescription;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.jspecify.annotations.Nullable;
+
+/// A transaction in a list. A hanging one has no transactional id. `since` and `ageMs` are
+/// null of one that is not open; of a hanging one they count from its producer's last record.
+public record ListedTransaction(
+        @Nullable String transactionalId,
+        State state,
+        long producerId,
+        @Nullable Instant since,
+        @Nullable Long ageMs,
+        long blockedRecords,
+        List<Part> partitions) {
+    private static final Comparator<ListedTransaction> ORDER = Comparator.comparing(
+                    ListedTransaction::since, Comparator.nullsLast(Comparator.naturalOrder()))
+            .thenComparing(ListedTransaction::transactionalId, Comparator.nullsFirst(Comparator.naturalOrder()));
+
+    /// The open ones first, and of these the oldest.
+    static List<ListedTransaction> all(
+            Collection<TransactionListing> listings,
+            Map<String, TransactionDescription> open,
+            OpenWrites writes,
+            List<OpenWrite> hanging,
+            Instant now) {
+        List<ListedTransaction> all = new ArrayList<>();
+        hanging.forEach(write -> all.add(hanging(writes, write, now)));
+        for (TransactionListing listing : listings) {
+            TransactionDescription description = open.get(listing.transactionalId());
+            if (description != null) {
+                all.add(open(listing.transactionalId(), description, writes, now));
+            } else if (!State.of(listing.state()).isOpen()) {
+                all.add(new ListedTransaction(
+                        listing.transactionalId(),
+                        State.of(listing.state()),
+                        listing.producerId(),
+                        null,
+                        null,
+                        0,
+                        List.of()));
+            }
+        }
+        all.sort(ORDER);
+        return all;
+    }
+
+    private static ListedTransaction hanging(OpenWrites writes, OpenWrite write, Instant now) {
+        Instant since = Instant.ofEpochMilli(write.lastTimestampMs());
+        Part part = Part.of(writes, write);
+        return new ListedTransaction(
+                null,
+                State.Hanging,
+                write.writer().producerId(),
+                since,
+                ageMs(since, now),
+                part.blockedRecords(),
+                List.of(part));
+    }
+
+    private static ListedTransaction open(String id, TransactionDescription open, OpenWrites writes, Instant now) {
+        Instant since = openSince(open);
+        List<Part> parts = Part.of(writes, open);
+        return new ListedTransaction(
+                id, State.of(open.state()), open.producerId(), since, ageMs(since, now), Part.blocked(parts), parts);
+    }
+
+    /// Null when it is not open.
+    public static @Nullable Instant openSince(TransactionDescription transaction) {
+        var startMs = transaction.transactionStartTimeMs();
+        return startMs.isPresent() && State.of(transaction.state()).isOpen()
+                ? Instant.ofEpochMilli(startMs.getAsLong())
+                : null;
+    }
+
+    public static @Nullable Long ageMs(@Nullable Instant since, Instant now) {
+        return since == null
+                ? null
+                : Long.valueOf(Math.max(0, Duration.between(since, now).toMillis()));
+    }
+
+    /// Partitions are asked before the coordinators: see [OpenWrites#hanging].
+    public static List<ListedTransaction> ofCluster(Admin admin) {
+        OpenWrites writes = OpenWrites.everywhere(admin);
+        var listings = Answers.await(admin.listTransactions().all());
+        Coordinated coordinated = Coordinated.of(admin, listings);
+        return all(listings, coordinated.open(), writes, writes.hanging(admin, coordinated), Instant.now());
+    }
+}

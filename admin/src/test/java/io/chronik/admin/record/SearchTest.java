@@ -1,0 +1,140 @@
+package io.chronik.admin.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.Answers;
+import io.chronik.admin.Json;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SearchTest {
+    private static SimpleRecord record(long timeMs, String value) {
+        return new SimpleRecord(timeMs, null, value.getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void pagesHaveEveryMatchOnceAndByTimeWhateverTheirSizeAndBudget(boolean backwards) {
+        for (int seed = 0; seed < 100; seed++) {
+            // Given
+            Random random = new Random(seed);
+            List<MemoryLog> logs = IntStream.range(0, random.nextInt(1, 6))
+                    .mapToObj(MemoryLog::new)
+                    .toList();
+            List<Long> matches = fill(logs, random);
+            Map<Integer, Long> at = new HashMap<>();
+            logs.forEach(log -> at.put(log.partition(), backwards ? log.end : 0));
+            Search.Terms terms = new Search.Terms(Filter.parse("needle"), backwards, random.nextInt(1, 60), 10);
+
+            // When
+            List<Long> found = new ArrayList<>();
+            for (long left = Long.MAX_VALUE; left > 0; ) {
+                List<Search.Stretch> stretches = logs.stream()
+                        .map(log -> {
+                            long position = Answers.about(log.partition(), at);
+                            return new Search.Stretch(log, backwards ? 0 : position, backwards ? position : log.end);
+                        })
+                        .toList();
+                Search.Page page = Search.page(stretches, terms, _ -> random.nextInt(4) > 0);
+                assertThat(page.offsetsLeft()).as("seed %d gets on", seed).isLessThan(left);
+                left = page.offsetsLeft();
+                at.putAll(page.positions());
+                page.records().forEach(record -> found.add(record.timestamp()));
+            }
+
+            // Then
+            assertThat(found).as("seed %d", seed).isEqualTo(backwards ? matches.reversed() : matches);
+        }
+    }
+
+    /// With gaps, as compaction leaves them. Gives the times of those that match.
+    private static List<Long> fill(List<MemoryLog> logs, Random random) {
+        List<Long> matches = new ArrayList<>();
+        int rarity = 1 << random.nextInt(7);
+        for (long timeMs = 0; timeMs < 500; ) {
+            SimpleRecord[] batch = new SimpleRecord[random.nextInt(1, 20)];
+            for (int i = 0; i < batch.length; i++, timeMs++) {
+                boolean isMatch = random.nextInt(rarity) == 0;
+                if (isMatch) matches.add(timeMs);
+                batch[i] = record(timeMs, "x".repeat(random.nextInt(400)) + (isMatch ? "Needle" : "needl"));
+            }
+            MemoryLog log = logs.get(random.nextInt(logs.size()));
+            log.add(random.nextInt(5) == 0 ? Compression.gzip().build() : Compression.NONE, batch);
+            if (random.nextInt(5) == 0) log.end += random.nextInt(300);
+        }
+        return matches;
+    }
+
+    @Test
+    void aPageOfTheNewestReadsLittleAndABudgetEndsASearchInVain() {
+        MemoryLog log = new MemoryLog(0);
+        for (int i = 0; i < 40_000; i++) log.add(Compression.NONE, record(i, "x".repeat(1_000)));
+
+        assertThat(log.search("", true, 50).records()).hasSize(50);
+        assertThat(log.bytesRead).isLessThan(200_000);
+
+        Search.Page page = Search.page(
+                List.of(new Search.Stretch(log, 0, log.end)),
+                new Search.Terms(Filter.parse("y"), true, 50, 0),
+                bytes -> bytes < 1_000_000);
+        assertThat(page.scannedBytes()).isBetween(1_000_000L, 10_000_000L);
+        assertThat(page.offsetsLeft() + page.scannedRecords()).isEqualTo(40_000);
+    }
+
+    @Test
+    void markersAbortedAndDeletedRecordsAreNotShown() {
+        MemoryLog log = new MemoryLog(0).add(Compression.NONE, record(0, "deleted"), record(1, "plain"));
+        log.start = 1;
+        log.aborted.add(new AbortedTransaction().setProducerId(7).setFirstOffset(log.end));
+        for (ControlRecordType end : List.of(ControlRecordType.ABORT, ControlRecordType.COMMIT)) {
+            log.add(MemoryRecords.withTransactionalRecords(
+                    log.end, Compression.NONE, 7, (short) 0, 0, 0, record(2, end.name())));
+            log.add(MemoryRecords.withEndTransactionMarker(
+                    log.end, 3, 0, 7, (short) 0, new EndTransactionMarker(end, 0)));
+        }
+
+        assertThat(log.search("", false, 10).records())
+                .extracting(Found::offset)
+                .containsExactly(1L, 4L);
+        assertThat(Search.first(log, 5, 0)).isEmpty();
+    }
+
+    @Test
+    void aBatchThatUnpacksToTooMuchIsCountedAndPassedOver() {
+        MemoryLog log = new MemoryLog(0)
+                .add(Compression.gzip().build(), new SimpleRecord(new byte[Batches.MAX_UNPACKED_BYTES]))
+                .add(Compression.NONE, record(1, "small"));
+
+        Search.Page page = log.search("", false, 10);
+
+        assertThat(page.tooLarge()).isOne();
+        assertThat(page.records()).extracting(Found::offset).containsExactly(1L);
+        assertThatThrownBy(() -> Search.first(log, 0, 0)).hasMessageContaining("more than 32 MiB");
+    }
+
+    @Test
+    void textStaysTextWhereverItIsCutAndOtherBytesAreKeptAsTheyAre() {
+        MemoryLog log = new MemoryLog(0)
+                .add(Compression.NONE, new SimpleRecord(new byte[] {'a', (byte) 0xc3}, "ab東京".getBytes(UTF_8)));
+
+        Found found = Search.first(log, 0, 6).orElseThrow();
+
+        assertThat(Json.line(found.key())).isEqualTo("{\"size\":2,\"base64\":\"YcM=\",\"cut\":false}");
+        assertThat(Json.line(found.value())).isEqualTo("{\"size\":8,\"text\":\"ab東\",\"cut\":true}");
+    }
+}

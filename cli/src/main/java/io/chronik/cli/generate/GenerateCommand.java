@@ -1,0 +1,153 @@
+package io.chronik.cli.generate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.Json;
+import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.output.HelpOption;
+import io.chronik.server.config.HostPort;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// `chronik generate`. Names that people give stand in the files as JSON strings, which YAML takes for text.
+@Command(
+        name = "generate",
+        description = "Print a file for Grafana, Prometheus, Docker Compose or systemd.",
+        subcommands = {
+            GenerateCommand.Grafana.class,
+            GenerateCommand.Prometheus.class,
+            GenerateCommand.Compose.class,
+            GenerateCommand.Systemd.class
+        },
+        footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
+public final class GenerateCommand extends NounCommand {
+    abstract static class Printing implements Runnable {
+        @Spec
+        @SuppressWarnings("NullAway.Init")
+        private CommandSpec spec;
+
+        @Mixin
+        @SuppressWarnings("unused") // read by picocli
+        private final HelpOption help = new HelpOption();
+
+        abstract String text();
+
+        void require(boolean holds, String otherwise) {
+            if (!holds) throw new ParameterException(spec.commandLine(), otherwise);
+        }
+
+        @Override
+        public void run() {
+            spec.commandLine().getOut().println(text().stripTrailing());
+        }
+    }
+
+    @Command(
+            name = "grafana-dashboard",
+            description = "A dashboard of health, traffic, disks and groups, to be imported.",
+            footer = {"", "Examples:", "  chronik generate grafana-dashboard > chronik.json"})
+    static final class Grafana extends Printing {
+        @Override
+        String text() {
+            return Dashboard.json();
+        }
+    }
+
+    @Command(
+            name = "prometheus-config",
+            description = "A prometheus.yml that scrapes nodes, with the labels that Strimzi's dashboards need.",
+            footer = {"", "Examples:", "  chronik generate prometheus-config 10.0.0.1:8080 10.0.0.2:8080"})
+    static final class Prometheus extends Printing {
+        @Parameters(
+                paramLabel = "HOST:PORT",
+                arity = "0..*",
+                split = ",",
+                description = "The HTTP ports of all nodes (default: 127.0.0.1:8080).")
+        private List<String> targets = List.of("127.0.0.1:8080");
+
+        @Override
+        String text() {
+            targets.forEach(target ->
+                    require(!target.contains("/") && HostPort.parse(target).isPresent(), target + " is not HOST:PORT"));
+            return template("prometheus.yml")
+                    + IntStream.range(0, targets.size())
+                            .mapToObj(index ->
+                                    template("prometheus-node.yml").formatted(Json.line(targets.get(index)), index))
+                            .collect(Collectors.joining());
+        }
+    }
+
+    @Command(
+            name = "compose",
+            description = "A compose.yaml for a cluster that this machine and other containers reach.",
+            footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
+    static final class Compose extends Printing {
+        private static final int MOST = 9;
+
+        @Option(names = "--nodes", paramLabel = "N", description = "How many (default: 1).")
+        private int nodes = 1;
+
+        @Option(names = "--image", paramLabel = "NAME", description = "The image (default: chronik).")
+        private String image = "chronik";
+
+        @Override
+        String text() {
+            require(nodes >= 1 && nodes <= MOST, "--nodes is a number from 1 to " + MOST);
+            require(image.matches("[\\w./:@-]+"), image + " is not the name of an image");
+            String voters = forEach(id -> id + "@chronik-" + id + ":9093", ",");
+            return "services:\n"
+                    + forEach(
+                            id -> template("compose-node.yml")
+                                    .formatted(
+                                            id, Json.line(image), voters, 9092 + 100 * (id - 1), 8080 + 100 * (id - 1)),
+                            "")
+                    + "volumes:\n" + forEach(id -> "  chronik-" + id + ":", "\n");
+        }
+
+        private String forEach(IntFunction<String> ofNode, String between) {
+            return IntStream.rangeClosed(1, nodes).mapToObj(ofNode).collect(Collectors.joining(between));
+        }
+    }
+
+    @Command(
+            name = "systemd",
+            description = "The unit of the Debian package, for a Chronik that was unpacked by hand.",
+            footer = {"", "Examples:", "  chronik generate systemd > /etc/systemd/system/chronik.service"})
+    static final class Systemd extends Printing {
+        private static final String PACKAGED = "/usr/bin/chronik";
+
+        @Option(names = "--program", paramLabel = "FILE", description = "What it starts (default: this program).")
+        private Path program = Path.of(System.getenv().getOrDefault("CHRONIK_LAUNCHER", PACKAGED));
+
+        @Override
+        String text() {
+            String path = program.toAbsolutePath().toString();
+            require(
+                    path.matches("[^\\p{Cc}\"'\\\\]+"),
+                    "systemd starts no program with quotes, backslashes or control characters in its path");
+            return template("chronik.service").replace(PACKAGED, '"' + path.replace("%", "%%") + '"');
+        }
+    }
+
+    private static String template(String name) {
+        try (InputStream in = requireNonNull(GenerateCommand.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

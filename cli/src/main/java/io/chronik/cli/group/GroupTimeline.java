@@ -1,0 +1,42 @@
+package io.chronik.cli.group;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.Wire;
+import io.chronik.admin.group.GroupHistory;
+import io.chronik.admin.group.GroupReader;
+import io.chronik.cli.client.ClientCommand;
+import io.chronik.cli.output.Table;
+import java.time.Instant;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// `chronik group timeline`.
+@Command(
+        name = "timeline",
+        description = "Show who has joined and left a group, who was fenced, and why.",
+        footer = {"", "Examples:", "  chronik group timeline billing", "  chronik group timeline billing -o json"})
+final class GroupTimeline extends ClientCommand {
+    @Parameters(paramLabel = "GROUP", description = "The group.")
+    private String group = "";
+
+    @Override
+    protected int run(Admin admin) {
+        try (Wire wire = new Wire(connection.clientProperties())) {
+            List<GroupHistory.Event> events = GroupHistory.of(wire, GroupReader.named(admin, group))
+                    .orElseThrow(() -> new Failure("the coordinator of group " + group + " keeps no timeline"))
+                    .timeline();
+            Table table = new Table("TIME", "EVENT", "CLIENT-ID", "HOST", "MEMBER-ID", "REASON");
+            events.forEach(each -> table.row(
+                    Instant.ofEpochMilli(each.timeMs()),
+                    each.event(),
+                    each.clientId(),
+                    each.host(),
+                    each.memberId(),
+                    each.reason()));
+            output.show(events, table::print);
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package io.chronik.cli.member;
+
+import io.chronik.admin.cluster.Emptying;
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.Quorum;
+import io.chronik.admin.cluster.StopCheck;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.cli.client.ClientCommand;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// `chronik node check`.
+@Command(
+        name = "check",
+        description = "Say whether a node is safe to stop: exit code 0 when all would still be served, else 1.",
+        footer = {"", "Examples:", "  chronik node check 3 && systemctl restart chronik"})
+final class NodeCheck extends ClientCommand {
+    private record Verdict(int node, boolean safeToStop, List<String> reasons) {}
+
+    @Parameters(paramLabel = "ID", description = "The node.")
+    private int node;
+
+    @Override
+    protected int run(Admin admin) {
+        Members members = Members.of(admin);
+        List<String> reasons = StopCheck.of(admin, members, Topics.all(admin), Quorum.of(admin))
+                .against(Emptying.registered(members, node).id());
+        String text = reasons.isEmpty() ? "is safe to stop" : "is not safe to stop: " + String.join("; ", reasons);
+        output.show(new Verdict(node, reasons.isEmpty(), reasons), out -> out.println("node " + node + " " + text));
+        return reasons.isEmpty() ? 0 : 1;
+    }
+}

@@ -1,0 +1,23 @@
+package io.chronik.cli.node;
+
+import io.chronik.admin.Failure;
+import java.io.IOException;
+import java.util.Map;
+
+/// `CHRONIK_ON_READY`: a shell command by which whoever has started the node hears that it serves.
+final class ReadyHook {
+    private static final String VARIABLE = "CHRONIK_ON_READY";
+
+    private ReadyHook() {}
+
+    /// Does not wait for it.
+    static void run(Map<String, String> environment) {
+        String command = environment.getOrDefault(VARIABLE, "");
+        if (command.isBlank()) return;
+        try {
+            new ProcessBuilder("/bin/sh", "-c", command).inheritIO().start();
+        } catch (IOException e) {
+            throw new Failure(VARIABLE + ": " + e.getMessage(), e);
+        }
+    }
+}

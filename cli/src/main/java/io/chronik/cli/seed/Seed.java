@@ -1,0 +1,182 @@
+package io.chronik.cli.seed;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Json;
+import io.chronik.admin.JsonObject;
+import io.chronik.admin.cluster.Quorum;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.record.NewRecord;
+import io.chronik.server.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+
+/// Topics that a node makes at its start unless they exist, and the first records of those that it has made.
+public final class Seed {
+    public static final String VARIABLE = "KAFKA_CREATE_TOPICS";
+
+    private static final Set<String> TOPIC_FIELDS = Set.of("topic", "partitions", "replicas", "configs");
+    private static final int MOST_OBJECTS = 200_000;
+    private static final Duration FOR_OTHER_NODES = Duration.ofSeconds(30);
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private final Map<String, NewTopic> topics = new LinkedHashMap<>();
+    private final Map<String, List<NewRecord>> records = new LinkedHashMap<>();
+
+    private Seed() {}
+
+    /// Finds what is wrong with either, as far as that takes no cluster.
+    public static Seed read(@Nullable Path file, Map<String, String> environment) {
+        Seed seed = new Seed();
+        String separator = environment.getOrDefault(VARIABLE + "_SEPARATOR", ",");
+        for (String each : environment.getOrDefault(VARIABLE, "").split(Pattern.quote(separator), -1)) {
+            if (!each.isBlank()) at(VARIABLE + ": " + each.strip(), () -> seed.add(abbreviated(each.strip())));
+        }
+        if (file != null) {
+            String text = textOf(file);
+            at(file.toString(), () -> seed.addAll(JsonObject.parseAll(text, MOST_OBJECTS)));
+        }
+        return seed;
+    }
+
+    private static String textOf(Path file) {
+        try {
+            return TextFile.read(file);
+        } catch (IOException e) {
+            throw new Failure("--seed " + e.getMessage(), e);
+        }
+    }
+
+    private static void at(String place, Runnable reading) {
+        try {
+            reading.run();
+        } catch (Failure | InvalidTopicException e) {
+            throw new Failure(place + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static JsonObject abbreviated(String text) {
+        List<String> names = List.of("topic", "partitions", "replicas", "configs");
+        String[] parts = text.split("\\s*:\\s*", -1);
+        if (parts.length > names.size())
+            throw new Failure("write NAME:PARTITIONS:REPLICAS:CLEANUP-POLICY, or the beginning of that");
+        if (parts.length == names.size()) parts[3] = Json.line(Map.of("cleanup.policy", parts[3]));
+        Map<String, Optional<String>> fields = new HashMap<>();
+        for (int i = 0; i < parts.length; i++)
+            fields.put(names.get(i), Optional.of(parts[i]).filter(part -> !part.isEmpty()));
+        return new JsonObject(fields);
+    }
+
+    private void addAll(List<JsonObject> objects) {
+        for (int i = 0; i < objects.size(); i++) {
+            JsonObject object = objects.get(i);
+            at("entry " + (i + 1), () -> add(object));
+        }
+        records.forEach((name, own) -> {
+            int needed = 1
+                    + own.stream()
+                            .mapToInt(each -> requireNonNullElse(each.partition(), -1))
+                            .max()
+                            .orElse(-1);
+            NewTopic topic = topics.getOrDefault(name, new NewTopic(name, Optional.empty(), Optional.empty()));
+            if (topic.numPartitions() > 0 && topic.numPartitions() < needed)
+                throw new Failure("topic " + name + " has no partition " + (needed - 1));
+            topics.put(
+                    name,
+                    topic.numPartitions() > 0 || needed == 0
+                            ? topic
+                            : new NewTopic(name, needed, topic.replicationFactor()).configs(topic.configs()));
+        });
+    }
+
+    private void add(JsonObject object) {
+        String topic = object.text("topic");
+        org.apache.kafka.common.internals.Topic.validate(topic);
+        if (object.has("value"))
+            records.computeIfAbsent(topic, _ -> new ArrayList<>()).add(NewRecord.of(object, 0));
+        else if (TOPIC_FIELDS.containsAll(object.fields().keySet())) topics.put(topic, Topics.described(object));
+        else
+            throw new Failure(
+                    "a record has a value, and a topic only topic, partitions, replicas and configs; this has "
+                            + String.join(", ", object.fields().keySet()));
+    }
+
+    Collection<NewTopic> topics() {
+        return topics.values();
+    }
+
+    /// `properties` are those of a client.
+    public void plant(Map<String, Object> properties) {
+        try (Admin admin = Admin.create(properties)) {
+            Set<String> existing = Answers.await(admin.listTopics().names());
+            for (NewTopic topic : topics.values()) {
+                if (!existing.contains(topic.name()))
+                    at("seed of topic " + topic.name(), () -> {
+                        if (create(admin, topic)) fill(admin, properties, topic.name());
+                    });
+            }
+        }
+    }
+
+    /// False when it exists. Nodes that start together may be too few for its replicas at first.
+    static boolean create(Admin admin, NewTopic topic) {
+        long endNs = System.nanoTime() + FOR_OTHER_NODES.toNanos();
+        while (true) {
+            try {
+                Answers.await(admin.createTopics(List.of(topic)).all());
+                return true;
+            } catch (Failure e) {
+                if (e.getCause() instanceof TopicExistsException) return false;
+                boolean mayPass = e.getCause() instanceof InvalidReplicationFactorException
+                        && Quorum.of(admin)
+                                .filter(quorum -> quorum.voters().size() > 1)
+                                .isPresent();
+                if (!mayPass || System.nanoTime() - endNs > 0) throw e;
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    /// A topic whose records are refused goes again, or the next start would take it for done.
+    private void fill(Admin admin, Map<String, Object> properties, String topic) {
+        List<NewRecord> own = records.get(topic);
+        if (own == null) return;
+        try (var producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
+            own.stream()
+                    .map(each -> producer.send(new ProducerRecord<>(
+                            topic,
+                            each.partition(),
+                            Utils.toNullableArray(each.record().key()),
+                            Utils.toNullableArray(each.record().value()),
+                            List.of(each.record().headers()))))
+                    .toList()
+                    .forEach(Answers::await);
+        } catch (Failure refused) {
+            Answers.await(admin.deleteTopics(List.of(topic)).all());
+            throw refused;
+        }
+    }
+}

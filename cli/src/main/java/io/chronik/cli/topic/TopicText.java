@@ -1,0 +1,47 @@
+package io.chronik.cli.topic;
+
+import io.chronik.admin.cluster.TopicDetails;
+import io.chronik.cli.output.Table;
+import java.io.PrintWriter;
+
+/// A topic, as `chronik topic describe` prints it for people.
+final class TopicText {
+    private TopicText() {}
+
+    static void print(TopicDetails topic, PrintWriter out, TopicDescribe.Sections sections) {
+        TopicDetails.Summary summary = topic.summary();
+        if (sections.summary()) {
+            heading(out, "SUMMARY");
+            new Table("NAME", "ID", "INTERNAL", "PARTITIONS", "REPLICAS")
+                    .row(summary.name(), summary.id(), summary.internal(), summary.partitions(), summary.replicas())
+                    .print(out);
+            out.println();
+        }
+        if (sections.configs()) {
+            heading(out, "CONFIGS");
+            Table table = new Table("KEY", "VALUE", "SOURCE");
+            topic.configs().forEach(config -> table.row(config.key(), config.value(), config.source()));
+            table.print(out);
+            out.println();
+        }
+        if (sections.partitions()) {
+            heading(out, "PARTITIONS");
+            Table table = new Table("PARTITION", "LEADER", "REPLICAS", "ISR", "LOG-START-OFFSET", "HIGH-WATERMARK");
+            topic.partitions()
+                    .forEach(p -> table.row(
+                            p.partition(),
+                            p.leader() == null ? "none" : p.leader(),
+                            p.replicas(),
+                            p.isr(),
+                            p.logStartOffset(),
+                            p.highWatermark()));
+            table.print(out);
+            out.println();
+        }
+    }
+
+    private static void heading(PrintWriter out, String name) {
+        out.println(name);
+        out.println("=".repeat(name.length()));
+    }
+}

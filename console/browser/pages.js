@@ -1,0 +1,301 @@
+// Goes through every page as a person would, against three nodes. Each step builds on those before it.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { after, afterEach, test } from "node:test";
+import axe from "axe-core";
+import { background, chronik, openPage, startCluster } from "./stage.js";
+
+// Beside other tests a node may wait for a processor; none shall be taken for dead because of that.
+const SETTINGS = [
+  "offsets.topic.num.partitions=3",
+  "group.initial.rebalance.delay.ms=0",
+  "broker.session.timeout.ms=9000",
+  "controller.quorum.fetch.timeout.ms=4000",
+  "chronik.sentinel.enable=false",
+];
+const MARKUP = "<img src=x onerror=alert(1)><script>alert(2)</script>";
+
+process.env.CHRONIK_OPTS = "-XX:TieredStopAtLevel=1";
+let base = `http://${startCluster(3, ...SETTINGS)[0].http}`;
+const demo = background(["demo"]);
+const page = await openPage();
+const troubles = [];
+page.on("pageerror", (error) => troubles.push(error.stack));
+page.on("dialog", () => troubles.push("a record has run"));
+page.on("console", (line) => /Content.Security.Policy|Trusted/.test(line.text()) && troubles.push(line.text()));
+page.on("response", (answer) => answer.status() === 500 && troubles.push(`500 from ${answer.url()}`));
+afterEach(() => assert.deepEqual(troubles.splice(0), []));
+after(() => page.context().browser().close());
+
+const dialog = page.locator("dialog");
+const open = (place) => page.goto(`${base}/#/${place}`);
+const see = (text, within = page) => within.getByText(text).filter({ visible: true }).first().waitFor();
+const button = (name, within = page) => within.getByRole("button", { name, exact: true }).first();
+const fill = (label, text, within = dialog) => within.getByRole("textbox", { name: label, exact: true }).fill(text);
+const cells = (title) => page.locator(`td[data-title="${title}"]`);
+
+async function confirm(verb) {
+  await button(verb, dialog).click();
+  await dialog.waitFor({ state: "detached" });
+}
+
+async function ask(method, path, data, headers) {
+  const answer = await page.request.fetch(`${base}/v1/${path}`, { method, data, headers });
+  return { status: answer.status(), ...(await answer.json()) };
+}
+
+/** Narrow and dark, then wide and light: nothing sticks out, and axe finds nothing serious. */
+async function look(name) {
+  await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+  for (const [width, colorScheme] of [
+    [390, "dark"],
+    [1280, "light"],
+  ]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.emulateMedia({ colorScheme });
+    await page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+    const { violations } = await page.evaluate(() =>
+      window.axe.run({ exclude: "tbody tr:nth-child(n+4)" }, { resultTypes: ["violations"], preload: false }),
+    );
+    for (const { id, impact, nodes } of violations)
+      if (["serious", "critical"].includes(impact)) troubles.push(`${name} at ${width}: ${id}: ${nodes[0].html}`);
+    if (
+      await page.evaluate(() =>
+        [...document.querySelectorAll("html, dialog")].some((each) => each.scrollWidth > each.clientWidth),
+      )
+    )
+      troubles.push(`${name} is wider than ${width}`);
+    await page.screenshot({ path: `target/screenshots/${name}-${width}.png` });
+  }
+}
+
+test("the overview is small, comes from the node alone, and tells who falls behind", async () => {
+  await open("");
+  await see("Healthy");
+  const files = await page.evaluate(() => performance.getEntriesByType("resource").map((each) => each.toJSON()));
+  assert.ok(files.every((file) => file.name.startsWith(base)));
+  assert.ok(files.reduce((sum, file) => sum + file.encodedBodySize, 0) < 500000);
+  await see(/demo-billing is \d+ min .* its lag grows/);
+  await look("overview");
+});
+
+test("the keyboard leads to a record, and its URL leads back there", async () => {
+  await page.keyboard.type("gt");
+  await see("demo-orders");
+  await look("topics");
+  await page.keyboard.type("/pay");
+  await page.getByText("demo-orders").waitFor({ state: "detached" });
+  await page.getByRole("link", { name: "demo-payments" }).press("Enter");
+  await see("50 records");
+  await page.keyboard.type("/value.result=declined value.amount>20\n");
+  await see(/50 records · [\d,]+ searched/);
+  assert.ok(
+    (await cells("Value").allTextContents())
+      .map((text) => JSON.parse(text))
+      .every(({ result, amount }) => result === "declined" && amount > 20),
+  );
+  await look("messages");
+  await cells("Offset").getByRole("link").first().press("Enter");
+  await dialog.getByLabel("Find").fill("DECL");
+  await page.reload();
+  assert.equal(await page.locator("mark").textContent(), "decl");
+  await look("record");
+  await page.keyboard.press("Escape");
+  await dialog.waitFor({ state: "detached" });
+});
+
+test("pages go on where the last has ended, both ways, and live records come by themselves", async () => {
+  const begins = (offset) =>
+    cells("Offset")
+      .first()
+      .filter({ hasText: new RegExp(`^${offset}$`) })
+      .waitFor();
+  await open("topics/demo-orders?partition=1&from=offset&at=100");
+  await begins(100);
+  for (const [way, offset] of [
+    ["Newer", 150],
+    ["Older", 100],
+    ["Older", 50],
+    ["Newer", 100],
+  ]) {
+    await see("50 records");
+    await button(way).click();
+    await begins(offset);
+  }
+  await open("topics/demo-orders?from=live");
+  await see(/Live · [1-9]\d+ records/);
+  await button("Pause").click();
+  await see("Paused");
+});
+
+test("a group is reset with a preview, and that is undone", async () => {
+  await open("groups");
+  await see("growing");
+  await look("groups");
+  await page.getByRole("link", { name: "demo-billing" }).click();
+  await see("joined");
+  await look("group");
+  demo.kill();
+  await see("Empty");
+  const before = await ask("GET", "groups/demo-billing");
+  await button("Reset offsets").click();
+  await dialog.getByRole("combobox").first().selectOption("end");
+  await see(/^0 records will be read again, [\d,]{5} records skipped/);
+  await look("reset");
+  await confirm("Reset");
+  assert.equal((await ask("GET", "groups/demo-billing")).group.totalLag, 0);
+  await button("Undo the last reset").click();
+  await confirm("Reset");
+  const offsets = ({ group }) => group.partitions.map((each) => each.currentOffset);
+  assert.deepEqual(offsets(await ask("GET", "groups/demo-billing")), offsets(before));
+});
+
+test("a topic is made and changed, and whatever its records hold stays text", async () => {
+  await open("topics?do=create");
+  await fill("Name", "-odd._");
+  await fill("Settings, one a line", "max.message.bytes = 20000000");
+  await look("create");
+  await confirm("Create");
+  await see("There are no records here");
+  const large = JSON.stringify([...Array.from({ length: 400000 }, (_, n) => ({ n, text: "hay" })), "needle"]);
+  chronik(
+    "produce --raw -X max.request.size=20000000 -- -odd._",
+    Buffer.concat([
+      Buffer.from(`${MARKUP}\n=1+1\n\x1b[31m\u202eabc\n${large}\n{"id":9007199254740993}\n`),
+      Buffer.from([0, 0, 1, 255, 10]),
+    ]),
+  );
+  await button("Search").click();
+  for (const text of [MARKUP, "\\x1b[31m\\u202eabc", "00 00 01 ff"]) await see(text);
+  await look("odd");
+  const [download] = await Promise.all([page.waitForEvent("download"), button("Export this page as CSV").click()]);
+  assert.ok(readFileSync(await download.path(), "utf8").includes(`,"'=1+1",`));
+  await open("topics/-odd._?do=record&on=0:3&find=needle");
+  await see("needle", page.locator("pre"));
+  await open("topics/-odd._?do=record&on=0:5&values=integer");
+  await see(/^511$/, dialog);
+  await open("topics/-odd._?do=record&on=0:4");
+  await see('"id": 9007199254740993');
+  await button("Edit and produce again").click();
+  await fill("Key", "again");
+  await look("produce");
+  await button("Produce", dialog).click();
+  await see("Key, 5 B");
+  assert.equal((await ask("GET", "topics/-odd._/records/0:6")).value.text, '{"id":9007199254740993}');
+
+  await open("topics/-odd._/settings");
+  await button("Change retention.ms").click();
+  await fill("Value", "soon");
+  await button("Save").click();
+  await see("INVALID_CONFIG");
+  await fill("Value", "1234567");
+  await confirm("Save");
+  await see("1234567");
+  await look("settings");
+  await open("topics/-odd._/partitions?do=grow");
+  await confirm("Add");
+  await cells("Partition").nth(1).waitFor();
+  await look("partitions");
+  await button("Delete").click();
+  assert.ok(await button("Delete for good").isDisabled());
+  await fill("Type -odd._ to confirm", "-odd._");
+  await confirm("Delete for good");
+  await see("demo-orders");
+  await page.getByText("-odd._").waitFor({ state: "detached" });
+});
+
+test("groups of any name open, and their commands keep them one word", async () => {
+  for (const group of ["..", "-", `${MARKUP} a/b?c#d%2F+'$(echo)"\n東京`]) {
+    assert.equal((await ask("POST", "groups/-/reset", { group, topic: "demo-customers", to: "7" })).status, 200);
+    await open("groups");
+    await page.locator(`a[href="#/groups/${encodeURIComponent(group)}"]`).click();
+    const command = await page.getByText("chronik group describe").textContent();
+    assert.equal(
+      execFileSync("bash", ["-c", `chronik() { printf %s "\${!#}"; }; ${command}`], { encoding: "utf8" }),
+      group,
+    );
+    assert.equal(await cells("Stands at").textContent(), "7");
+  }
+  await look("odd-group");
+});
+
+test("nodes are drained, and transactions listed", async () => {
+  await open("nodes");
+  await button("Drain node 3").click();
+  await confirm("Drain");
+  await button("Stop draining node 3").click();
+  await confirm("Stop draining");
+  await button("Drain node 3").waitFor();
+  await open("security");
+  await see("This cluster is open");
+  await open("transactions");
+  await see("There are none");
+  await look("transactions");
+});
+
+test("in a secured cluster a user may do what the rules allow, and no more", async () => {
+  chronik("security init");
+  chronik("security finish");
+  const { user: admin, password } = JSON.parse(chronik("security user set admin --generate -o json"));
+  const basic = (login) => ({ Authorization: `Basic ${btoa(login)}` });
+  async function logIn(user, secret) {
+    await fill("User", user, page);
+    await fill("Password", secret, page);
+    await page.keyboard.press("Enter");
+  }
+  base = base.replace("http", "https");
+  await open("security");
+  await logIn(admin, "guess");
+  await see("wrong password");
+  await look("login");
+  await logIn(admin, password);
+  await button("Set a user").click();
+  await fill("User", "ann");
+  await fill("Password", "secret");
+  await confirm("Save");
+  await button("Add a rule").click();
+  await fill("User", "ann");
+  await fill("Name", "demo-orders");
+  await confirm("Add");
+  await see("topic:demo-orders");
+  await look("security");
+  await button("Log out").click();
+
+  await logIn("ann", "secret");
+  await see("CLUSTER_AUTHORIZATION_FAILED");
+  await open("topics");
+  await see("demo-orders");
+  assert.deepEqual(await cells("Name").allTextContents(), ["demo-orders"]);
+  await open("topics/demo-orders");
+  await see("50 records");
+  assert.ok(await button("Produce").isDisabled());
+  for (const [method, path] of [
+    ["GET", "topics/demo-payments/records"],
+    ["POST", "topics/demo-orders/records"],
+    ["DELETE", "topics/demo-orders"],
+    ["GET", "groups/demo-billing"],
+    ["PUT", "security/users/admin"],
+  ])
+    assert.equal((await ask(method, path, { value: 1, password: "mine" }, basic("ann:secret"))).status, 403, path);
+  assert.equal((await ask("GET", "topics/demo-orders/records")).status, 403);
+  assert.equal((await ask("GET", "overview", undefined, basic("ann:secret"))).history, null);
+
+  await ask("PUT", "security/users/ann", { password: "another" }, basic(`${admin}:${password}`));
+  await logIn(admin, password);
+  await see("50 records");
+});
+
+test("the page says when a node is gone, another one or its own", async () => {
+  chronik("dev kill 3");
+  await open("");
+  await see(/Degraded node 3 is fenced/);
+  await open("nodes");
+  await see("No: the metadata quorum would lose its majority");
+  await look("nodes");
+  chronik("dev kill 1");
+  await see("does not answer. Trying again");
+  startCluster(3, ...SETTINGS);
+  await button("Log in").waitFor();
+});

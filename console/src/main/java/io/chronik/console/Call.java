@@ -1,0 +1,78 @@
+package io.chronik.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.JsonObject;
+import io.chronik.admin.Wire;
+import io.chronik.server.http.Request;
+import java.net.URLDecoder;
+import java.nio.charset.CharacterCodingException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.common.acl.AclOperation;
+
+/// One request to a route.
+///
+/// @param given by path, query and body
+/// @param clients reach the cluster in the visitor's name; refuses who has to log in first
+record Call(Request request, JsonObject given, Supplier<Clients> clients) {
+    /// Stands in a path for a name that cannot, such as `..`; the query or the body has it then.
+    private static final String ELSEWHERE = "-";
+
+    static JsonObject given(Request request, Map<String, String> inPath) {
+        Map<String, Optional<String>> all = new HashMap<>(body(request).fields());
+        for (String pair :
+                requireNonNullElse(request.target().getRawQuery(), "").split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2)
+                all.put(URLDecoder.decode(parts[0], UTF_8), Optional.of(URLDecoder.decode(parts[1], UTF_8)));
+        }
+        inPath.forEach((name, value) -> {
+            if (!value.equals(ELSEWHERE) || !all.containsKey(name)) all.put(name, Optional.of(value));
+        });
+        return new JsonObject(all);
+    }
+
+    private static JsonObject body(Request request) {
+        try {
+            return JsonObject.parse(UTF_8.newDecoder()
+                    .decode(request.body().duplicate())
+                    .toString()
+                    .replaceFirst("^\\x{feff}", ""));
+        } catch (CharacterCodingException e) {
+            throw new Failure("the body is not in UTF-8", e);
+        }
+    }
+
+    Admin admin() {
+        return clients.get().admin();
+    }
+
+    <T> T onWire(Function<Wire, T> work) {
+        return clients.get().onWire(work);
+    }
+
+    /// `parse` says what is wrong with an `IllegalArgumentException`.
+    static <T> T parsed(String text, Function<String, T> parse) {
+        try {
+            return parse.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw new Failure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /// What the visitor may do to the cluster as a whole.
+    Set<AclOperation> mayOnCluster() {
+        var described = admin().describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true));
+        return requireNonNullElse(Answers.await(described.authorizedOperations()), Set.of());
+    }
+}

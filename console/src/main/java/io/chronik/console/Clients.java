@@ -1,0 +1,55 @@
+package io.chronik.console;
+
+import io.chronik.admin.Wire;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
+
+/// The connections of one visitor to the cluster. Any thread.
+final class Clients implements AutoCloseable {
+    private static final int MAX_IDLE_WIRES = 2;
+    private static final Duration LAST_CALLS = Duration.ofSeconds(10);
+
+    private final Map<String, Object> properties;
+    private final Admin admin;
+    private final ArrayDeque<Wire> idle = new ArrayDeque<>();
+    private boolean isClosed;
+
+    Clients(Map<String, Object> properties) {
+        this.properties = properties;
+        this.admin = Admin.create(properties);
+    }
+
+    Admin admin() {
+        return admin;
+    }
+
+    <T> T onWire(Function<Wire, T> work) {
+        Wire wire = take();
+        try {
+            return work.apply(wire);
+        } finally {
+            giveBack(wire);
+        }
+    }
+
+    private synchronized Wire take() {
+        return idle.isEmpty() ? new Wire(properties) : idle.pop();
+    }
+
+    private synchronized void giveBack(Wire wire) {
+        if (isClosed || idle.size() == MAX_IDLE_WIRES) wire.close();
+        else idle.push(wire);
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            isClosed = true;
+            while (!idle.isEmpty()) idle.pop().close();
+        }
+        admin.close(LAST_CALLS);
+    }
+}

@@ -1,0 +1,144 @@
+package io.chronik.console;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.Draining;
+import io.chronik.admin.cluster.Emptying;
+import io.chronik.admin.cluster.Health;
+import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.MovePlan;
+import io.chronik.admin.cluster.NodeStatus;
+import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.admin.cluster.Quorum;
+import io.chronik.admin.cluster.StopCheck;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.cluster.Vitals;
+import io.chronik.server.Inside;
+import io.chronik.server.config.HostPort;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.acl.AclOperation;
+import org.jspecify.annotations.Nullable;
+
+/// The overview and the nodes.
+record ClusterRoutes(Inside inside) {
+    /// `history` is null for who may not describe the cluster.
+    private record Overview(
+            Verdict health,
+            int nodes,
+            int topics,
+            int partitions,
+            @Nullable List<Vitals> history) {}
+
+    private record Row(
+            int id,
+            List<String> addresses,
+            @Nullable String rack,
+            String state,
+            int replicas,
+            int inSync,
+            int leaders,
+            String quorum,
+            List<String> againstStopping,
+            @Nullable Vitals vitals) {}
+
+    List<Route> routes() {
+        return List.of(
+                Route.of("GET /v1/overview", Route.Kind.READS, this::overview),
+                Route.of("GET /v1/nodes", Route.Kind.READS, this::nodes),
+                Route.of("PUT /v1/nodes/{node}/drain", Route.Kind.CHANGES, ClusterRoutes::drain),
+                Route.of("DELETE /v1/nodes/{node}/drain", Route.Kind.CHANGES, ClusterRoutes::endDrain));
+    }
+
+    private Object overview(Call call) {
+        // What a node knows that is cut off from the others is old.
+        Optional<String> obstacle = inside.obstacle().get();
+        if (obstacle.isPresent())
+            return Map.of("health", Verdict.atRisk("this node serves no clients: " + obstacle.get()));
+        Members members = Members.of(call.admin());
+        PartitionHealth partitions = PartitionHealth.of(call.admin());
+        boolean may = call.mayOnCluster().contains(AclOperation.DESCRIBE);
+        Map<Integer, List<Vitals>> vitals = may ? vitals(call, members) : Map.of();
+        Map<Integer, Double> diskFree = new TreeMap<>();
+        vitals.forEach((node, steps) -> diskFree.put(node, steps.getLast().diskFreeShare()));
+        return new Overview(
+                Verdict.of(Health.of(members, partitions), members.controller() != null, diskFree),
+                members.nodes().size(),
+                partitions.topics(),
+                partitions.partitions(),
+                may ? Vitals.ofCluster(vitals.values()) : null);
+    }
+
+    /// Of the nodes that have some, and answer.
+    private static Map<Integer, List<Vitals>> vitals(Call call, Members members) {
+        Map<Integer, List<Vitals>> all = new HashMap<>();
+        for (Node node : members.active()) {
+            try {
+                all.put(node.id(), call.onWire(wire -> Vitals.of(wire, node)));
+            } catch (Failure gone) {
+                // It is fenced in a moment, and then the page says so.
+            }
+        }
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
+    private Object nodes(Call call) {
+        Admin admin = call.admin();
+        Optional<Quorum> quorum = Quorum.of(admin);
+        Members members = Members.of(admin);
+        Collection<TopicDescription> topics = Topics.all(admin);
+        StopCheck stop = StopCheck.of(admin, members, topics, quorum);
+        Map<Integer, List<Vitals>> vitals = vitals(call, members);
+        List<Row> rows = NodeStatus.all(admin, members, topics, quorum).stream()
+                .map(node -> new Row(
+                        node.id(),
+                        addresses(node),
+                        node.rack(),
+                        node.state(),
+                        node.replicas(),
+                        node.inSync(),
+                        node.leaders(),
+                        node.quorum(),
+                        stop.against(node.id()),
+                        vitals.containsKey(node.id()) ? vitals.get(node.id()).getLast() : null))
+                .toList();
+        return Map.of("nodes", rows, "may", call.mayOnCluster());
+    }
+
+    /// Those for clients: the console itself is told the internal one.
+    private List<String> addresses(NodeStatus node) {
+        String internal = inside.config().listeners().internal().name();
+        return inside.image().get().node(node.id()).stream()
+                .flatMap(image -> image.endpoints().stream())
+                .filter(endpoint -> !endpoint.listener().equals(internal))
+                .map(endpoint -> new HostPort(endpoint.host(), endpoint.port()).toString())
+                .toList();
+    }
+
+    private static Object drain(Call call) {
+        Members members = Members.of(call.admin());
+        Node node = named(call, members);
+        Emptying emptying = new Emptying(call.admin(), node.id());
+        MovePlan plan = emptying.plan(members);
+        emptying.start(plan, !node.isFenced(), false);
+        return Map.of("moving", plan.moves().size(), "staying", plan.shrinkingTopics());
+    }
+
+    private static Object endDrain(Call call) {
+        Draining.cancel(call.admin(), named(call, Members.of(call.admin())));
+        return Map.of();
+    }
+
+    private static Node named(Call call, Members members) {
+        return Emptying.registered(
+                members,
+                call.given().number("node", 0, Integer.MAX_VALUE).orElseThrow().intValue());
+    }
+}

@@ -1,0 +1,61 @@
+package io.chronik.console;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Decides how long scans pause: not at all, unless producers keep this node and its machine busy. Then all scans
+/// together get a small share of the machine. Times are monotonic. Any thread.
+final class Pace {
+    private static final double SHARE_WHEN_BUSY = 0.01;
+    private static final double BUSY_BYTES_PER_SECOND = 1 << 20;
+
+    /// Of all processors, without the scans.
+    private static final double BUSY_LOAD = 0.3;
+
+    private static final long WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static final long MAX_PAUSE_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final int processors;
+    private final LongSupplier producedBytes;
+    private final DoubleSupplier load;
+    private @Nullable Window window;
+    private long workedNs;
+    private boolean isBusy;
+    private long restsUntilNs;
+
+    private record Window(long beginNs, long producedBytes) {}
+
+    /// `load` is the machine's since it was last asked, from 0 to 1.
+    Pace(int processors, LongSupplier producedBytes, DoubleSupplier load) {
+        this.processors = processors;
+        this.producedBytes = producedBytes;
+        this.load = load;
+    }
+
+    /// For a scan that has just worked for `workNs`.
+    synchronized long pauseNs(long workNs, long nowNs) {
+        workedNs += workNs;
+        if (window == null || nowNs - window.beginNs >= WINDOW_NS) turn(nowNs);
+        if (!isBusy) return 0;
+        long owedNs = (long) (workNs / (SHARE_WHEN_BUSY * processors)) - workNs;
+        long pauseNs = Math.clamp(Math.max(0, restsUntilNs - nowNs) + owedNs, 0, MAX_PAUSE_NS);
+        restsUntilNs = nowNs + pauseNs;
+        return pauseNs;
+    }
+
+    private void turn(long nowNs) {
+        Window next = new Window(nowNs, producedBytes.getAsLong());
+        if (window == null) {
+            restsUntilNs = nowNs;
+        } else {
+            double spanNs = (double) (nowNs - window.beginNs);
+            boolean produced = (next.producedBytes - window.producedBytes) * 1e9 / spanNs > BUSY_BYTES_PER_SECOND;
+            isBusy = produced && load.getAsDouble() - Math.min(1, workedNs / spanNs) / processors > BUSY_LOAD;
+        }
+        window = next;
+        workedNs = 0;
+    }
+}

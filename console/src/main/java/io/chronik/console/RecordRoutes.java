@@ -1,0 +1,181 @@
+package io.chronik.console;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import io.chronik.admin.JsonObject;
+import io.chronik.admin.Offsets;
+import io.chronik.admin.StartPoint;
+import io.chronik.admin.Wire;
+import io.chronik.admin.record.Filter;
+import io.chronik.admin.record.Found;
+import io.chronik.admin.record.Log;
+import io.chronik.admin.record.NewRecord;
+import io.chronik.admin.record.Search;
+import io.chronik.server.http.AdminHttp.Content;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.utils.Utils;
+
+/// Finding, reading, exporting and producing records.
+record RecordRoutes(Scans scans) {
+    private static final int SHOWN_BYTES = 1_024;
+    private static final int MOST_RECORDS = 1_000;
+    private static final long USUAL_BYTES = 1L << 30;
+    private static final long USUAL_MS = 10_000;
+    private static final long MOST_MS = 30_000;
+
+    /// `start` and `cursor` are where this page and the next begin. `stopped` is `limit`, `end` or `budget`.
+    private record Page(
+            List<Found> records,
+            String start,
+            String cursor,
+            String stopped,
+            long offsetsLeft,
+            long scannedRecords,
+            long scannedBytes,
+            int tooLarge,
+            List<Integer> offline,
+            boolean slowed) {}
+
+    List<Route> routes() {
+        return List.of(
+                Route.of("GET /v1/topics/{topic}/records", Route.Kind.READS, this::search),
+                Route.of("POST /v1/topics/{topic}/search", Route.Kind.READS, this::search),
+                Route.of("GET /v1/topics/{topic}/records/{at}", Route.Kind.READS, this::one),
+                Route.of("POST /v1/topics/{topic}/export", Route.Kind.READS, this::export),
+                Route.of("POST /v1/topics/{topic}/records", Route.Kind.CHANGES, RecordRoutes::produce));
+    }
+
+    private Page search(Call call) {
+        JsonObject given = call.given();
+        String from = given.find("from").orElse("newest");
+        boolean backwards = given.has("direction")
+                ? given.oneOf("direction", "older", "newer").equals("older")
+                : from.equals("newest");
+        Search.Terms terms = new Search.Terms(
+                Filter.parse(given.find("filter").orElse("")),
+                backwards,
+                given.number("limit", 1, MOST_RECORDS).orElse(50L).intValue(),
+                SHOWN_BYTES);
+        long maxBytes = given.number("maxBytes", 1, 1L << 50).orElse(USUAL_BYTES);
+        Duration maxTime = Duration.ofMillis(given.number("maxMs", 1, MOST_MS).orElse(USUAL_MS));
+
+        TopicLogs logs = TopicLogs.of(call);
+        Set<TopicPartition> partitions = given.number("partition", 0, Integer.MAX_VALUE)
+                .map(index -> Set.of(logs.partition(index)))
+                .orElse(logs.leaders().keySet());
+        Offsets offsets = new Offsets(call.admin(), logs.isolation());
+        Map<Integer, Long> start = new TreeMap<>();
+        Spot.parseAll(given.find("cursor").orElse("")).forEach(spot -> start.put(spot.partition(), spot.offset()));
+        offsets.of(
+                        Call.parsed(from, text -> StartPoint.parse(text, Instant.now())),
+                        partitions.stream()
+                                .filter(each -> !start.containsKey(each.partition()))
+                                .toList())
+                .forEach((each, offset) -> start.put(each.partition(), offset));
+        Map<TopicPartition, Long> bounds = backwards ? offsets.starts(partitions) : offsets.ends(partitions);
+
+        try (Scans.Scan scan = scans.begin(maxTime)) {
+            Search.Page page = call.onWire(wire -> Search.page(
+                    stretches(logs, wire, start, bounds, backwards),
+                    terms,
+                    bytes -> bytes < maxBytes && scan.goesOn()));
+            Map<Integer, Long> cursor = new TreeMap<>(start);
+            cursor.putAll(page.positions());
+            String unfinished = page.records().size() == terms.limit() ? "limit" : "budget";
+            return new Page(
+                    page.records(),
+                    Spot.text(start),
+                    Spot.text(cursor),
+                    page.offsetsLeft() == 0 ? "end" : unfinished,
+                    page.offsetsLeft(),
+                    page.scannedRecords(),
+                    page.scannedBytes(),
+                    page.tooLarge(),
+                    logs.offline(),
+                    scan.wasSlowed());
+        }
+    }
+
+    private static List<Search.Stretch> stretches(
+            TopicLogs logs, Wire wire, Map<Integer, Long> start, Map<TopicPartition, Long> bounds, boolean backwards) {
+        List<Search.Stretch> stretches = new ArrayList<>();
+        bounds.forEach((partition, bound) -> {
+            long at = Answers.about(partition.partition(), start);
+            Log log = logs.leader(wire, partition).log(partition);
+            stretches.add(backwards ? new Search.Stretch(log, bound, at) : new Search.Stretch(log, at, bound));
+        });
+        return stretches;
+    }
+
+    private Content one(Call call) {
+        Spot spot = Spot.parse(call.given().text("at"));
+        return whole(call, List.of(spot), Export.SINGLE);
+    }
+
+    /// The records `at` some places, or those that a search finds.
+    private Content export(Call call) {
+        Export format = call.given().oneOf("format", "jsonl", "csv").equals("csv") ? Export.CSV : Export.JSON_LINES;
+        List<Spot> spots = call.given()
+                .find("at")
+                .map(Spot::parseAll)
+                .orElseGet(() -> search(call).records().stream()
+                        .map(found -> new Spot(found.partition(), found.offset()))
+                        .toList());
+        if (spots.size() > MOST_RECORDS)
+            throw new Failure("an export has at most " + MOST_RECORDS + " records; `chronik consume` has no limit");
+        return whole(call, spots, format);
+    }
+
+    /// A record may be large, so it is in memory only while a scan is held. The first is tried before, so that what is
+    /// wrong has a status.
+    private Content whole(Call call, List<Spot> spots, Export format) {
+        TopicLogs logs = TopicLogs.of(call);
+        try (var _ = scans.begin(Duration.ZERO)) {
+            boolean isThere = spots.isEmpty()
+                    || call.onWire(wire -> logs.whole(wire, spots.getFirst())).isPresent();
+            if (!isThere && format == Export.SINGLE)
+                throw new Refusal(
+                        404,
+                        "there is no record at this offset: it is deleted, yet to come, or the end of a transaction");
+        }
+        return new Content(200, format.type(), false, Map.of(), out -> {
+            try (var _ = scans.begin(Duration.ZERO)) {
+                format.begin(out);
+                for (Spot spot : spots) {
+                    Optional<Found> found = call.onWire(wire -> logs.whole(wire, spot));
+                    if (found.isPresent()) format.write(logs.topic().name(), found.get(), out);
+                }
+            } catch (Failure | Refusal e) {
+                throw new IOException(e);
+            }
+        });
+    }
+
+    /// Without a partition a key chooses it, as in Kafka's Java producer.
+    private static Object produce(Call call) {
+        NewRecord asked = NewRecord.of(call.given(), System.currentTimeMillis());
+        TopicLogs logs = TopicLogs.of(call);
+        ByteBuffer key = asked.record().key();
+        int hash = key == null ? ThreadLocalRandom.current().nextInt() : Utils.murmur2(Utils.toArray(key));
+        TopicPartition partition = logs.partition(requireNonNullElse(
+                asked.partition(),
+                Utils.toPositive(hash) % logs.topic().partitions().size()));
+        long offset = call.onWire(wire -> logs.leader(wire, partition)
+                .append(new TopicIdPartition(logs.topic().topicId(), partition), asked.record()));
+        return new Spot(partition.partition(), offset);
+    }
+}

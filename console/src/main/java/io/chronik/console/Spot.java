@@ -1,0 +1,31 @@
+package io.chronik.console;
+
+import io.chronik.admin.Failure;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// An offset of a partition. Several are written `0:17,1:4`.
+record Spot(int partition, long offset) {
+    private static final Pattern TEXT = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
+
+    static Spot parse(String text) {
+        Matcher spot = TEXT.matcher(text);
+        if (!spot.matches()) throw new Failure("'" + text + "' is not PARTITION:OFFSET");
+        return new Spot(Integer.parseInt(spot.group(1)), Long.parseLong(spot.group(2)));
+    }
+
+    static List<Spot> parseAll(String text) {
+        return text.isEmpty()
+                ? List.of()
+                : Pattern.compile(",").splitAsStream(text).map(Spot::parse).toList();
+    }
+
+    static String text(Map<Integer, Long> offsets) {
+        return offsets.entrySet().stream()
+                .map(each -> each.getKey() + ":" + each.getValue())
+                .collect(Collectors.joining(","));
+    }
+}

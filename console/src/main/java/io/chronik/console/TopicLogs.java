@@ -1,0 +1,58 @@
+package io.chronik.console;
+
+import io.chronik.admin.Answers;
+import io.chronik.admin.Wire;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.record.Found;
+import io.chronik.admin.record.Leader;
+import io.chronik.admin.record.Search;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+
+/// The partitions of one topic, as a visitor reads them.
+record TopicLogs(TopicDescription topic, Map<TopicPartition, Node> leaders, IsolationLevel isolation) {
+    static TopicLogs of(Call call) {
+        TopicDescription topic = TopicRoutes.named(call);
+        boolean committed = call.given()
+                .oneOf("isolation", "read_uncommitted", "read_committed")
+                .equals("read_committed");
+        return new TopicLogs(
+                topic,
+                Topics.leaders(List.of(topic)),
+                committed ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    /// Refuses one that is not there, or has no leader.
+    TopicPartition partition(long index) {
+        int count = topic.partitions().size();
+        if (index >= count)
+            throw new Refusal(404, "topic " + topic.name() + " has no partition " + index + "; it has " + count);
+        TopicPartition partition = new TopicPartition(topic.name(), (int) index);
+        if (!leaders.containsKey(partition)) throw new Refusal(503, "partition " + partition + " has no leader");
+        return partition;
+    }
+
+    List<Integer> offline() {
+        return IntStream.range(0, topic.partitions().size())
+                .filter(index -> !leaders.containsKey(new TopicPartition(topic.name(), index)))
+                .boxed()
+                .toList();
+    }
+
+    Leader leader(Wire wire, TopicPartition partition) {
+        return new Leader(wire, Answers.about(partition, leaders), isolation);
+    }
+
+    /// Empty when it is deleted, compacted away or no record.
+    Optional<Found> whole(Wire wire, Spot spot) {
+        TopicPartition partition = partition(spot.partition());
+        return Search.first(leader(wire, partition).log(partition), spot.offset(), Integer.MAX_VALUE)
+                .filter(found -> found.offset() == spot.offset());
+    }
+}

@@ -1,0 +1,123 @@
+// The frame around all pages: navigation, keys, theme, and who is there.
+import { request, setToken, useData, useNews } from "./api.js";
+import { oneLine } from "./format.js";
+import { Dialog, Opener } from "./forms.js";
+import { Group } from "./pages/group.js";
+import { Groups } from "./pages/groups.js";
+import { Login } from "./pages/login.js";
+import { Nodes } from "./pages/nodes.js";
+import { Overview } from "./pages/overview.js";
+import { Security } from "./pages/security.js";
+import { Topic } from "./pages/topic.js";
+import { Topics } from "./pages/topics.js";
+import { Transactions } from "./pages/transactions.js";
+import { Button, Facts, Loaded, Tabs, Toned } from "./parts.js";
+import { go, href, usePlace } from "./place.js";
+import { tags, useLayoutEffect, useState, view } from "./view.js";
+
+const { h1, header, main, span } = tags;
+
+const SECTIONS = [
+  { path: "", title: "Overview", key: "o", all: Overview },
+  { path: "topics", title: "Topics", key: "t", all: Topics, one: Topic },
+  { path: "groups", title: "Groups", key: "g", all: Groups, one: Group },
+  { path: "nodes", title: "Nodes", key: "n", all: Nodes },
+  { path: "transactions", title: "Transactions", key: "x", all: Transactions },
+  { path: "security", title: "Security", key: "s", all: Security },
+];
+const DARK_SYSTEM = matchMedia("(prefers-color-scheme: dark)");
+const THEME = "chronik-theme";
+const ANONYMOUS = "chronik-anonymous";
+
+let afterG = false;
+addEventListener("keydown", (event) => {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest("input, textarea, select, dialog")) return;
+  const section = afterG && SECTIONS.find((each) => each.key === event.key);
+  afterG = !section && event.key === "g";
+  if (section) location.assign(href([section.path]));
+  else if (event.key === "?") go({ do: "keys" });
+  else if (event.key === "/") document.querySelector("input[type=search]")?.focus();
+  else return;
+  event.preventDefault();
+});
+
+const Keys = () =>
+  Dialog(
+    { title: "Keys" },
+    Facts({ ...Object.fromEntries(SECTIONS.map((each) => [each.title, `g ${each.key}`])), Filter: "/", Close: "Esc" }),
+  );
+
+/** The button that changes it. */
+function useTheme() {
+  const [chosen, choose] = useState(localStorage.getItem(THEME));
+  useNews("change", DARK_SYSTEM);
+  const isDark = chosen ? chosen === "dark" : DARK_SYSTEM.matches;
+  document.documentElement.dataset.theme = isDark ? "dark" : "light";
+  return Button(isDark ? "Light" : "Dark", () => {
+    localStorage.setItem(THEME, isDark ? "light" : "dark");
+    choose(localStorage.getItem(THEME));
+  });
+}
+
+function setAnonymous(wanted) {
+  sessionStorage.setItem(ANONYMOUS, wanted ? "yes" : "");
+  setToken(null);
+}
+
+const mustLogIn = ({ user, login }) =>
+  !user && (login === "required" || (login === "offered" && !sessionStorage.getItem(ANONYMOUS)));
+
+function Visitor(session) {
+  const logOut = () => request("DELETE", "session").finally(() => setAnonymous(false));
+  return [
+    session.readOnly && Toned("warn", "read-only"),
+    Toned("soft", session.user ? oneLine(session.user) : `node ${session.node}`),
+    session.user
+      ? Button("Log out", logOut)
+      : session.login !== "none" && !mustLogIn(session) && Button("Log in", () => setAnonymous(false)),
+  ];
+}
+
+const Frame = view(() => {
+  const {
+    path: [first, name, tab],
+    query,
+  } = usePlace();
+  const session = useData("session", { once: true });
+  const section = SECTIONS.find((each) => each.path === first);
+  const page = (name === undefined ? section?.all : section?.one) ?? (() => h1("There is no such page"));
+  useLayoutEffect(() => {
+    document.title = `${oneLine(name ?? section?.title ?? "?")} · Chronik`;
+    document.querySelector("main").focus({ preventScroll: true });
+    scrollTo(0, 0);
+  }, [first, name]);
+  return [
+    header(
+      { class: "top" },
+      span({ class: "brand" }, "Chronik"),
+      Tabs(
+        "Sections",
+        SECTIONS.map((each) => [each.title, href([each.path])]),
+        href([first]),
+      ),
+      session.data && Visitor(session.data),
+      useTheme(),
+      Opener("?", "keys", null, { "aria-label": "Keys" }),
+    ),
+    main(
+      { tabIndex: -1 },
+      Loaded(session, (known) =>
+        mustLogIn(known)
+          ? Login({ without: known.login === "offered" && (() => setAnonymous(true)) })
+          : page({ key: name, name, tab, query, session: known }),
+      ),
+      query.do === "keys" && Keys(),
+    ),
+  ];
+});
+
+// Nothing that one visitor has seen stays for the next.
+const App = view(() => Frame({ key: useNews("session") }));
+const root = document.getElementById("app");
+root.replaceChildren();
+preact.render(App(), root);

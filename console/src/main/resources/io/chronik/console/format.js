@@ -1,0 +1,58 @@
+// Numbers, times and others' text, for people and for shells.
+const whole = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
+const short = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, notation: "compact" });
+
+export const count = (value) => (value == null ? "–" : whole.format(value));
+export const roughly = (value) => short.format(value);
+export const some = (value, noun) => `${count(value)} ${noun}${value === 1 ? "" : "s"}`;
+
+export function bytes(value) {
+  const power = Math.max(0, Math.min(4, Math.floor(Math.log10(value * 1.001) / 3)));
+  return `${roughly(value / 1000 ** power)} ${["B", "kB", "MB", "GB", "TB"][power]}`;
+}
+
+export function span(seconds) {
+  if (seconds == null) return "–";
+  const of = (unit, within = Infinity) => Math.floor((seconds % within) / unit);
+  if (seconds < 60) return `${of(1)} s`;
+  if (seconds < 3600) return `${of(60)} min ${of(1, 60)} s`;
+  return seconds < 86400 ? `${of(3600)} h ${of(60, 3600)} min` : `${of(86400)} d ${of(3600, 86400)} h`;
+}
+
+/** In UTC, as the command line and the logs have it. */
+export const time = (ms) => (ms >= 0 && new Date(ms).toJSON()?.replace("T", " ").replace("Z", "")) || String(ms);
+
+const UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\ufeff]/gu;
+
+function escaped(character) {
+  const code = character.charCodeAt(0);
+  return (
+    { "\n": "\\n", "\r": "\\r", "\t": "\\t" }[character] ??
+    (code < 128 ? `\\x${code.toString(16).padStart(2, "0")}` : `\\u${code.toString(16).padStart(4, "0")}`)
+  );
+}
+
+/** What would turn, hide or break text is shown as its code. */
+export const oneLine = (text) => text.replace(UNSEEN, escaped);
+export const visible = (text) => text.replace(UNSEEN, (one) => ("\n\t".includes(one) ? one : escaped(one)));
+
+function quoted(word) {
+  if (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(word)) return word;
+  if (oneLine(word) === word) return `'${word.replaceAll("'", "'\\''")}'`;
+  return `$'${oneLine(word.replace(/['\\]/g, "\\$&"))}'`;
+}
+
+/** A line for bash or zsh in which each word stays one. What is false, null or empty is left out. */
+export const shell = (...words) =>
+  words
+    .flat(2)
+    .filter((word) => word || word === 0)
+    .map(String)
+    .map(quoted)
+    .join(" ");
+
+/** `chronik VERB NAME OPTIONS`; a name that looks like an option, or like a file of options, stays a name. */
+export function chronik(verb, name, ...options) {
+  const word = name?.replace(/^@/, "@@");
+  return `chronik ${verb} ${word?.startsWith("-") ? shell(...options, "--", word) : shell(word, ...options)}`.trim();
+}

@@ -1,0 +1,184 @@
+import { change, pathOf, useData } from "../api.js";
+import { Chart } from "../chart.js";
+import { chronik, count, oneLine, roughly, some, span, time } from "../format.js";
+import { Action, Choice, Deletion, Field, needs } from "../forms.js";
+import {
+  Button,
+  Command,
+  counted,
+  Facts,
+  Loaded,
+  Notice,
+  pageOf,
+  Pager,
+  Row,
+  Soft,
+  Stack,
+  Table,
+  Toned,
+} from "../parts.js";
+import { amend, go, href, stated, withQuery } from "../place.js";
+import { tags, view } from "../view.js";
+import { BEHIND, Trend } from "./groups.js";
+
+const { a, div, h1, h2 } = tags;
+const TONES = { joined: "good", fenced: "bad", expired: "bad", reset: "warn" };
+const PARTITION = [
+  ["Topic", ({ topic }) => topic, "wrap"],
+  ["Partition", ({ partition }) => partition, "number"],
+];
+
+// What `to` begins with for each kind of reset, and what is offered behind that.
+const TARGETS = [
+  { title: "The first record", sign: "start" },
+  { title: "The end", sign: "end" },
+  { title: "Where it was before the last reset", sign: "undo" },
+  { title: "A time", sign: "@", field: "Time (UTC), such as -1h or 2026-12-24 18:00", example: "-1h" },
+  { title: "So many back or ahead", sign: "shift:", field: "Records, such as -10 or +10", example: "-10" },
+  { title: "An offset", sign: "", field: "Offset", example: "0" },
+];
+
+/** Leads to the record that is read next from there. */
+const OffsetLink = ({ topic, partition }, offset) =>
+  offset === null
+    ? "–"
+    : a({ href: href(["topics", topic], { partition, from: "offset", at: offset }) }, count(offset));
+
+function Preview({ moves }) {
+  const sum = (field) =>
+    some(
+      moves.reduce((all, move) => all + move[field], 0),
+      "record",
+    );
+  return [
+    Notice("soft", `${sum("readAgain")} will be read again, ${sum("skipped")} skipped`),
+    Table("Preview", pageOf(moves, {}), [
+      ...PARTITION,
+      counted("From", "from"),
+      ["To", (move) => OffsetLink(move, move.to), "number"],
+      counted("Read again", "readAgain"),
+      counted("Skipped", "skipped"),
+    ]),
+  ];
+}
+
+const Reset = view(({ group, query: { to = "", on: topic }, allowed }) => {
+  const path = pathOf("group", group.group, "/reset");
+  const preview = useData(to && withQuery(path, { to, topic }));
+  const target = TARGETS.find(({ sign }) => to.startsWith(sign));
+  const first = ({ sign, example = "" }) => sign + example;
+  const places = new Map([
+    ["", "All"],
+    ...group.partitions.flatMap((row) => [
+      [row.topic, row.topic],
+      [`${row.topic}:${row.partition}`, `${row.topic}, partition ${row.partition}`],
+    ]),
+  ]);
+  return Action(
+    {
+      title: `Reset the offsets of ${group.group}`,
+      verb: "Reset",
+      ready: Boolean(preview.data) && !group.members && !allowed.disabled,
+      act: () => change("POST", path, stated({ to, topic })),
+      command: chronik("group reset", group.group, `--to=${to}`, topic && `--topic=${topic}`),
+    },
+    Row(
+      Choice(
+        "To",
+        TARGETS.map((each) => [first(each), each.title]),
+        { value: first(target), onChange: (event) => amend({ to: event.target.value }) },
+      ),
+      target.field &&
+        Field(target.field, {
+          key: target.sign,
+          defaultValue: to.slice(target.sign.length),
+          onInput: (event) => amend({ to: target.sign + event.target.value }),
+        }),
+      Choice("Partitions", [...places], { value: topic ?? "", onChange: (event) => amend({ on: event.target.value }) }),
+    ),
+    to && Loaded(preview, Preview),
+    allowed.disabled && Notice("warn", allowed.title),
+    group.members > 0 &&
+      Notice("warn", `The group has ${some(group.members, "member")}. Its offsets can be reset when all have stopped`),
+  );
+});
+
+const Partitions = (group, query) => [
+  h2("Partitions"),
+  Table("Partitions", pageOf(group.partitions, query), [
+    ...PARTITION,
+    ["Stands at", (row) => OffsetLink(row, row.currentOffset), "number"],
+    counted("End", "logEndOffset"),
+    counted("Lag", "lag"),
+    BEHIND,
+    ["Member", (row) => row.instanceId ?? row.memberId ?? "–", "wrap"],
+    ["Host", (row) => row.host?.replace(/^\//, "") ?? "–"],
+  ]),
+  Pager(group.partitions.length, query),
+  Command(chronik("group describe", group.group)),
+];
+
+const Timeline = (name, events) => [
+  h2("Timeline"),
+  Table(
+    "Timeline",
+    events.toReversed(),
+    [
+      ["Time (UTC)", ({ timeMs }) => time(timeMs)],
+      ["Event", ({ event }) => Toned(TONES[event], event)],
+      ["Host", ({ host }) => host],
+      [
+        "Member",
+        ({ clientId, memberId }) => (memberId.startsWith(clientId) ? memberId : `${clientId} ${memberId}`),
+        "wrap",
+      ],
+      ["Reason", ({ reason }) => reason, "wrap"],
+    ],
+    { empty: "Nothing has happened while this coordinator has had the group." },
+  ),
+  Command(chronik("group timeline", name)),
+];
+
+export const Group = view(({ name, query, session }) => {
+  const loaded = useData(pathOf("group", name));
+  const { data } = loaded;
+  return Stack(
+    Row(
+      h1(oneLine(name)),
+      data && [
+        Button("Reset offsets", () => go({ do: "reset", to: "start" }), { class: "main" }),
+        data.group.canUndo && Button("Undo the last reset", () => go({ do: "reset", to: "undo" })),
+        Button("Delete", () => go({ do: "delete" }), needs(session, "DELETE", data.may)),
+      ],
+    ),
+    Loaded(loaded, ({ group, timeline, lags, may }) => [
+      div(
+        { class: "card" },
+        Facts({
+          Lag: some(group.totalLag, "record"),
+          Behind: span(group.lagSeconds),
+          Trend: Trend(group),
+          State: group.state,
+          Members: group.members,
+          Protocol: group.type,
+          Coordinator: `node ${group.coordinatorId}`,
+        }),
+      ),
+      Chart({ title: "Lag in records", steps: lags, field: "records", format: roughly }),
+      Partitions(group, query),
+      Timeline(name, timeline),
+      query.do === "reset" && Reset({ group, query, allowed: needs(session, "READ", may) }),
+    ]),
+    query.do === "delete" &&
+      Deletion(
+        {
+          noun: "group",
+          name,
+          act: () => change("DELETE", pathOf("group", name)),
+          then: () => href(["groups"]),
+          command: chronik("group delete", name),
+        },
+        Soft("Its committed offsets go."),
+      ),
+  );
+});

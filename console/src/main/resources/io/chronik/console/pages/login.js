@@ -1,0 +1,23 @@
+import { request, setToken } from "../api.js";
+import { Field, Form, useFields, useWork } from "../forms.js";
+import { Button, Row, Soft } from "../parts.js";
+import { tags, view } from "../view.js";
+
+const { button, h1 } = tags;
+
+export const Login = view(({ without }) => {
+  const [body, field] = useFields({});
+  const work = useWork(async () => setToken((await request("POST", "session", { body })).token));
+  return Form(
+    work.run,
+    { class: "card stack login" },
+    h1("Log in"),
+    Soft(
+      "As a user of this cluster. You may do here what its rules allow you. The administrator gets a password by: chronik security user set admin",
+    ),
+    Field("User", { ...field("user"), required: true, autocomplete: "username" }),
+    Field("Password", { ...field("password"), required: true, type: "password", autocomplete: "current-password" }),
+    work.problem,
+    Row(button({ class: "main", disabled: work.busy }, "Log in"), without && Button("Go on without a name", without)),
+  );
+});

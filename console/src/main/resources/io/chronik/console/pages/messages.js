@@ -1,0 +1,213 @@
+import { addressOf, pathOf, request } from "../api.js";
+import { bytes, chronik, count, oneLine, shell, some, time } from "../format.js";
+import { Check, Choice, Field, Form, needs, useFields, useWork } from "../forms.js";
+import { Button, Command, Notice, Row, Stack, Table, Toned } from "../parts.js";
+import { read, READINGS } from "../payload.js";
+import { amend, changed, go, stated, withQuery } from "../place.js";
+import { useSearch } from "../search.js";
+import { tags, useLayoutEffect, view } from "../view.js";
+import { Record } from "./record.js";
+
+const { a, button, code, details, p, progress, summary } = tags;
+
+const STARTS = { "": "Newest", oldest: "Oldest", offset: "An offset", time: "A time", live: "Live" };
+const FILTERS = [
+  ['declined "two words"', "in the key, the value or a header; all terms must hold"],
+  ["key:c-17  value:card", "in that part"],
+  ["header.source:web", "in that header"],
+  ["value.status=paid  value.items.price>20", "a field of JSON: = != < <= > >="],
+  ["/o-[0-9]+7/", "a regular expression (RE2)"],
+];
+const FIRST_PAGE = { cursor: null, back: null };
+const PREVIEW_CHARACTERS = 300;
+
+const spot = (record) => `${record.partition}:${record.offset}`;
+
+function termsOf({ from, at, partition, filter, isolation, cursor, back, limit = 50 }) {
+  const place = { oldest: "oldest", live: "end", offset: at || "0", time: `@${at || "-5m"}` }[from] ?? "newest";
+  const older = (place === "newest") !== Boolean(back);
+  return stated({
+    from: place,
+    partition,
+    filter,
+    isolation,
+    cursor,
+    limit,
+    direction: back && (older ? "older" : "newer"),
+  });
+}
+
+function commandOf(name, terms, user) {
+  if (terms.filter || terms.cursor)
+    return shell("curl", user && ["-u", user], addressOf(withQuery(pathOf("topic", name, "/records"), terms)));
+  const from = { newest: [`-${terms.limit}`, "-e"], end: ["end"] }[terms.from] ?? [terms.from, "-n", terms.limit, "-e"];
+  return chronik(
+    "consume",
+    name,
+    "--from",
+    from,
+    terms.partition && ["-p", terms.partition],
+    terms.isolation && ["--isolation", terms.isolation],
+  );
+}
+
+const Question = view(({ query, partitions, again }) => {
+  const [typed, field, set] = useFields({});
+  useLayoutEffect(() => set("filter", query.filter), [query.filter]);
+  useLayoutEffect(() => set("at", query.at), [query.at, query.from]);
+  const ask = (more) =>
+    changed({ ...typed, ...FIRST_PAGE, ...more }) === location.hash
+      ? again()
+      : go({ ...typed, ...FIRST_PAGE, ...more });
+  const chosen = (name, more) => ({
+    value: query[name] ?? "",
+    onChange: (event) => ask({ [name]: event.target.value, ...more }),
+  });
+  const reading = (name) => ({ value: query[name] ?? "", onChange: (event) => amend({ [name]: event.target.value }) });
+  return Form(
+    ask,
+    { class: "stack" },
+    Row(
+      Choice("From", STARTS, chosen("from", { at: null })),
+      query.from === "offset" && Field("Offset", { ...field("at"), placeholder: "0, or -100 before the end" }),
+      query.from === "time" && Field("Time (UTC)", { ...field("at"), placeholder: "-5m, or 2026-12-24 18:00" }),
+      Choice(
+        "Partition",
+        [["", "All"], ...partitions.map(({ partition }) => [partition, partition])],
+        chosen("partition"),
+      ),
+      Choice(
+        "Page",
+        [
+          ["", 50],
+          [200, 200],
+          [500, 500],
+        ],
+        chosen("limit"),
+      ),
+      Field("Filter", {
+        ...field("filter"),
+        type: "search",
+        placeholder: "text, key:42, value.status=paid, /expression/",
+      }),
+      button("Search"),
+    ),
+    details(
+      summary("Formats, transactions, and how to filter"),
+      Stack(
+        Row(
+          Choice("Keys as", READINGS, reading("keys")),
+          Choice("Values as", READINGS, reading("values")),
+          Check("Committed records only", Boolean(query.isolation), (on) =>
+            ask({ isolation: on ? "read_committed" : null }),
+          ),
+        ),
+        Table("Filters", FILTERS, [
+          ["Write", ([text]) => code(text), "wrap"],
+          ["To find", ([, text]) => text, "wrap"],
+        ]),
+      ),
+    ),
+  );
+});
+
+function Progress(search, live, filtered) {
+  const { running, records, scannedRecords, scannedBytes, offsetsLeft, stopped } = search;
+  const unfinished = live || !stopped || stopped === "budget";
+  const said = [
+    live && (running ? "Live" : "Paused"),
+    some(records.length, "record"),
+    filtered && `${count(scannedRecords)} searched (${bytes(scannedBytes)})`,
+    !live && stopped === "budget" && `${count(offsetsLeft)} to go`,
+    running && search.slowed && "slowly, as producers need the node",
+    search.skips && "more come than are shown",
+  ];
+  return [
+    running &&
+      !live &&
+      progress({ "aria-label": "Searched", value: scannedRecords, max: scannedRecords + (offsetsLeft ?? 1) }),
+    running ? Button(live ? "Pause" : "Cancel", search.stop) : unfinished && Button("Go on", search.goOn),
+    p({ class: "soft grow", role: "status", "aria-busy": running && !stopped }, said.filter(Boolean).join(" · ")),
+  ];
+}
+
+function Paging({ start, cursor, stopped, running }, query) {
+  const more = stopped && stopped !== "end";
+  const [before, behind] = query.back ? [more && cursor, start] : [(query.cursor || query.at) && start, more && cursor];
+  return [
+    Button(query.from ? "Older" : "Newer", () => running || go({ cursor: before, back: 1 }), {
+      disabled: !running && !before,
+    }),
+    Button(query.from ? "Newer" : "Older", () => running || go({ cursor: behind, back: null }), {
+      disabled: !running && !behind,
+    }),
+  ];
+}
+
+async function download(name, records, format) {
+  const file = await request("POST", pathOf("topic", name, "/export"), {
+    body: { format, at: records.map(spot).join(",") },
+    as: "blob",
+  });
+  const link = Object.assign(document.createElement("a"), {
+    href: URL.createObjectURL(file),
+    download: `${name}.${format}`,
+  });
+  link.click();
+  URL.revokeObjectURL(link.href);
+}
+
+const Preview = (payload, reading) =>
+  payload ? read(payload, reading).slice(0, PREVIEW_CHARACTERS) : Toned("soft", "null");
+
+function emptiness({ running, stopped }, live, filter) {
+  if (live) return "Records appear here as they come.";
+  if (stopped !== "end") return running ? "Searching…" : "Nothing was found so far.";
+  return filter ? "No record matches." : "There are no records here.";
+}
+
+export const Messages = view(({ name, query, session, topic }) => {
+  const live = query.from === "live";
+  const terms = termsOf(query);
+  const search = useSearch(name, terms, live);
+  const records = query.back ? search.records.toReversed() : search.records;
+  const exporting = useWork((format) => download(name, records, format));
+  const Export = (text, format) =>
+    Button(text, () => exporting.run(format), {
+      disabled: exporting.busy || !records.length,
+      "aria-label": `Export this page as ${text}`,
+    });
+  const opened = (record) => ({ do: "record", on: spot(record) });
+  return Stack(
+    Question({ query, partitions: topic.partitions, again: search.again }),
+    Row(
+      Progress(search, live, terms.filter),
+      Export("CSV", "csv"),
+      Export("JSON", "jsonl"),
+      !live && Paging(search, query),
+    ),
+    search.error && Notice("bad", oneLine(search.error.message)),
+    exporting.problem,
+    search.offline.length > 0 &&
+      Notice("warn", `Left out, for want of a leader: partition ${search.offline.join(", ")}`),
+    search.tooLarge > 0 &&
+      Notice("warn", "Batches that unpack to more than 32 MiB were left out; chronik consume reads them"),
+    Table(
+      "Records",
+      records,
+      [
+        ["Partition", (record) => record.partition, "number"],
+        ["Offset", (record) => a({ href: changed(opened(record)) }, record.offset), "number"],
+        ["Time (UTC)", (record) => time(record.timestamp)],
+        ["Key", (record) => Preview(record.key, query.keys), "key"],
+        ["Value", (record) => Preview(record.value, query.values), "value"],
+      ],
+      {
+        empty: emptiness(search, live, terms.filter),
+        onRow: (record) => getSelection().isCollapsed && go(opened(record)),
+      },
+    ),
+    Command(commandOf(name, terms, session.user)),
+    query.do === "record" && Record({ name, query, writing: needs(session, "WRITE", topic.may) }),
+  );
+});

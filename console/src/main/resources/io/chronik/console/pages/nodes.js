@@ -1,0 +1,60 @@
+import { change, useData } from "../api.js";
+import { bytes, chronik, count } from "../format.js";
+import { Action, needs, Opener } from "../forms.js";
+import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
+import { tags, view } from "../view.js";
+
+const { h1 } = tags;
+const TONES = { active: "good", draining: "warn", fenced: "bad" };
+
+const verbFor = ({ state }) => (state === "draining" ? "Stop draining" : "Drain");
+
+function Stopping({ state, againstStopping }) {
+  if (state === "fenced") return Toned("soft", "It does not serve");
+  return againstStopping.length ? Toned("warn", `No: ${againstStopping.join("; ")}`) : Toned("good", "Yes");
+}
+
+function Drain(node) {
+  const cancels = node.state === "draining";
+  return Action(
+    {
+      title: `${verbFor(node)} node ${node.id}`,
+      verb: verbFor(node),
+      act: () => change(cancels ? "DELETE" : "PUT", `nodes/${node.id}/drain`),
+      command: chronik("node drain", String(node.id), cancels && "--cancel"),
+    },
+    Soft(
+      cancels
+        ? "It takes replicas again. What has moved stays where it is."
+        : "Its replicas move to other nodes, and it gets no new ones. Those that every other node has already stay.",
+    ),
+  );
+}
+
+export const Nodes = view(({ query, session }) =>
+  Stack(
+    h1("Nodes"),
+    Loaded(useData("nodes"), ({ nodes, may }) => [
+      Table("Nodes", nodes, [
+        ["Node", ({ id, rack }) => (rack ? `${id} (${rack})` : id)],
+        ["State", ({ state }) => Toned(TONES[state], state)],
+        ["Quorum", ({ quorum }) => quorum],
+        ["Clients come to", ({ addresses }) => addresses.join(", "), "wrap"],
+        counted("Leads", "leaders"),
+        ["In sync", ({ inSync, replicas }) => `${count(inSync)} of ${count(replicas)}`, "number"],
+        ["Disk free", ({ vitals }) => (vitals ? bytes(vitals.diskFreeBytes) : "–"), "number"],
+        ["Safe to stop?", Stopping, "wrap"],
+        [
+          "Action",
+          (node) =>
+            Opener(verbFor(node), "drain", node.id, {
+              "aria-label": `${verbFor(node)} node ${node.id}`,
+              ...needs(session, "ALTER_CONFIGS", may),
+            }),
+        ],
+      ]),
+      query.do === "drain" && nodes.filter(({ id }) => String(id) === query.on).map(Drain),
+    ]),
+    Command(`${chronik("node list")}\n${chronik("node check", String(session.node))}`),
+  ),
+);

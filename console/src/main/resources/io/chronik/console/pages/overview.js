@@ -1,0 +1,62 @@
+import { useData } from "../api.js";
+import { Chart } from "../chart.js";
+import { bytes, chronik, roughly, some, span as timeSpan } from "../format.js";
+import { Command, Loaded, Notice, Soft, Stack } from "../parts.js";
+import { tags, view } from "../view.js";
+import { GroupLink } from "./groups.js";
+
+const { code, div, h1, p, span, strong } = tags;
+const perSecond = (value) => `${bytes(value)}/s`;
+
+const CHARTS = [
+  ["Records in", "recordsIn", (value) => `${roughly(value)}/s`],
+  ["Bytes in", "bytesIn", perSecond],
+  ["Bytes out", "bytesOut", perSecond],
+  ["fsync p99, slowest node", "fsyncP99Ms", (value) => `${roughly(value)} ms`],
+  ["Under-replicated partitions", "underReplicated", roughly],
+  ["Free on the fullest disk", "diskFreeBytes", bytes],
+];
+const STATES = { healthy: ["good", "Healthy"], degraded: ["warn", "Degraded"], "at risk": ["bad", "At risk"] };
+
+function Health({ health, nodes, topics, partitions }) {
+  const [tone, word] = STATES[health.status];
+  const well = `${some(nodes, "node")}, ${some(topics, "topic")}, ${some(partitions, "partition")}; every replica is in sync`;
+  return p(
+    { class: `notice health ${tone}`, role: "status" },
+    strong(word),
+    " ",
+    span(health.reasons.join("; ") || well),
+  );
+}
+
+const Behind = (groups = []) =>
+  groups
+    .filter((group) => group.trend === "growing" && group.lagSeconds >= 10)
+    .sort((one, other) => other.lagSeconds - one.lagSeconds)
+    .slice(0, 3)
+    .map((group) =>
+      Notice("warn", "Group ", GroupLink(group), ` is ${timeSpan(group.lagSeconds)} behind, and its lag grows`),
+    );
+
+export const Overview = view(() => {
+  const overview = useData("overview");
+  const groups = useData("groups");
+  return Stack(
+    h1("Overview"),
+    Loaded(overview, (data) => [
+      !overview.error && Health(data),
+      Behind(groups.data?.groups),
+      data.history &&
+        data.topics === 0 &&
+        Notice("soft", "There are no topics yet. ", code("chronik demo"), " makes some to look at."),
+      data.history &&
+        div(
+          { class: "cards" },
+          CHARTS.map(([title, field, format]) => Chart({ title, field, format, steps: data.history })),
+        ),
+      data.history === null &&
+        Soft("This counts what you may see. Rates and disks are for who may DESCRIBE the cluster."),
+    ]),
+    Command(chronik("cluster health")),
+  );
+});

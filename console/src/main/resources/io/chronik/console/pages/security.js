@@ -1,0 +1,151 @@
+import { change, pathOf, useData } from "../api.js";
+import { chronik, shell } from "../format.js";
+import { Action, Choice, Deletion, Field, needs, Opener, UrlField, useFields } from "../forms.js";
+import { Command, Loaded, Notice, pageOf, Pager, Row, Soft, Stack, Table, Toned } from "../parts.js";
+import { tags, view } from "../view.js";
+
+const { h1, h2 } = tags;
+const CONFIGS = "DESCRIBE_CONFIGS ALTER_CONFIGS";
+const OPERATIONS = {
+  TOPIC: `READ WRITE CREATE DELETE DESCRIBE ALTER ${CONFIGS} ALL`,
+  GROUP: `READ DELETE DESCRIBE ${CONFIGS} ALL`,
+  TRANSACTIONAL_ID: "WRITE DESCRIBE ALL",
+  CLUSTER: `DESCRIBE CREATE ALTER ${CONFIGS} ALL`,
+};
+
+const word = (name) => name.toLowerCase().replaceAll("_", "-");
+const words = (names) => names.map((name) => [name, word(name)]);
+const userPath = (user) => `security/${pathOf("user", user)}`;
+const target = ({ resource, name }) => (resource === "CLUSTER" ? "cluster" : `${word(resource)}:${name}`);
+const idOf = (rule) => JSON.stringify(Object.values(rule));
+
+const commandOf = (verb, rule) =>
+  `${chronik(`security acl ${verb}`, rule.principal, rule.pattern === "PREFIXED" && "--pattern=prefixed", rule.permission === "DENY" && "--deny", rule.host !== "*" && `--host=${rule.host}`)} ${shell(word(rule.operation), target(rule))}`;
+
+const Password = view(() => {
+  const [{ user, password }, field] = useFields({});
+  return Action(
+    {
+      title: "Add a user, or change a password",
+      verb: "Save",
+      act: () => change("PUT", userPath(user), { password }),
+      command: chronik("security user set", user || "USER"),
+    },
+    Field("User", { ...field("user"), required: true }),
+    Field("Password", { ...field("password"), required: true, type: "password", autocomplete: "new-password" }),
+  );
+});
+
+const NewRule = view(() => {
+  const [{ user, ...values }, field] = useFields({
+    user: "",
+    permission: "ALLOW",
+    resource: "TOPIC",
+    name: "",
+    pattern: "LITERAL",
+    host: "*",
+  });
+  const operations = OPERATIONS[values.resource].split(" ");
+  const isNamed = values.resource !== "CLUSTER";
+  const rule = {
+    ...values,
+    principal: user.startsWith("User:") ? user : `User:${user}`,
+    operation: operations.find((each) => each === values.operation) ?? operations[0],
+    ...(!isNamed && { name: "kafka-cluster", pattern: "LITERAL" }),
+  };
+  return Action(
+    {
+      title: "Add a rule",
+      verb: "Add",
+      act: () => change("POST", "security/acls", rule),
+      command: commandOf("add", rule),
+    },
+    Row(
+      Field("User", { ...field("user"), required: true }),
+      Field("From the address", { ...field("host"), required: true }),
+    ),
+    Row(
+      Choice("Permission", words(["ALLOW", "DENY"]), field("permission")),
+      Choice("Operation", words(operations), { ...field("operation"), value: rule.operation }),
+      Choice("Resource", words(Object.keys(OPERATIONS)), field("resource")),
+      isNamed && [
+        Field("Name", { ...field("name"), required: true }),
+        Choice("Pattern", words(["LITERAL", "PREFIXED"]), field("pattern")),
+      ],
+    ),
+  );
+});
+
+const Users = (users, query, allowed) => [
+  Row(h2("Users"), Opener("Set a user", "user", null, allowed)),
+  Table("Users", users, [
+    ["Name", ({ user }) => user, "wrap"],
+    ["Mechanisms", ({ mechanisms }) => mechanisms.join(", ")],
+    ["Action", ({ user }) => Opener("Delete", "delete", user, allowed)],
+  ]),
+  Command(chronik("security user list")),
+  query.do === "user" && Password(),
+  query.do === "delete" &&
+    query.on &&
+    Deletion(
+      {
+        noun: "user",
+        name: query.on,
+        act: () => change("DELETE", userPath(query.on)),
+        command: chronik("security user delete", query.on),
+      },
+      Soft("Connections of that name end. Rules about it stay."),
+    ),
+];
+
+const Rules = (rules, query, allowed) => [
+  Row(h2("Rules"), Opener("Add a rule", "rule", null, allowed)),
+  Table("Rules", pageOf(rules, query), [
+    ["Who", ({ principal }) => principal, "wrap"],
+    ["Permission", ({ permission }) => Toned(permission === "DENY" ? "bad" : "good", word(permission))],
+    ["Operation", ({ operation }) => word(operation)],
+    ["On", target, "wrap"],
+    ["Pattern", ({ pattern }) => word(pattern)],
+    ["From", ({ host }) => host],
+    ["Action", (rule) => Opener("Remove", "remove", idOf(rule), allowed)],
+  ]),
+  Pager(rules.length, query),
+  Command(chronik("security acl list")),
+  query.do === "rule" && NewRule(),
+  query.do === "remove" &&
+    rules
+      .filter((rule) => idOf(rule) === query.on)
+      .map((rule) =>
+        Action({
+          title: "Remove this rule",
+          verb: "Remove",
+          danger: true,
+          act: () => change("DELETE", "security/acls", rule),
+          command: commandOf("remove", rule),
+        }),
+      ),
+];
+
+export const Security = view(({ query, session }) => {
+  const isOpen = session.login === "none";
+  const loaded = useData(isOpen ? null : "security");
+  if (isOpen)
+    return Stack(
+      h1("Security"),
+      Notice(
+        "warn",
+        "This cluster is open: whoever reaches it may do everything. Three commands change that while it runs.",
+      ),
+      Command(["init", "user set admin", "finish"].map((step) => chronik(`security ${step}`)).join("\n")),
+    );
+  const wanted = (all) =>
+    all.filter((each) => [each.user, each.principal, each.name].some((text) => text?.includes(query.filter ?? "")));
+  return Stack(
+    h1("Security"),
+    UrlField({ title: "Name contains", name: "filter", query }),
+    Loaded(loaded, ({ users, acls, may }) => [
+      Users(wanted(users), query, needs(session, "ALTER", may)),
+      Rules(wanted(acls), query, needs(session, "ALTER", may)),
+    ]),
+  );
+});

@@ -1,0 +1,83 @@
+import { change, useData } from "../api.js";
+import { chronik } from "../format.js";
+import { Action, Check, Field, needs, Opener, UrlField, useFields } from "../forms.js";
+import { Command, counted, Loaded, Pager, Row, Stack, Table, Toned } from "../parts.js";
+import { go, href, stated, withQuery } from "../place.js";
+import { tags, view } from "../view.js";
+
+const { a, h1 } = tags;
+
+function State({ offline, underReplicated }) {
+  if (offline) return Toned("bad", `${offline} without a leader`);
+  return underReplicated ? Toned("warn", `${underReplicated} under-replicated`) : Toned("good", "in sync");
+}
+
+const Creation = view(() => {
+  const [{ topic, partitions, replicas, settings }, field] = useFields({ topic: "", settings: "" });
+  const lines = settings
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(Boolean);
+  const configs = Object.fromEntries(lines.map((line) => /^([^=]*?)\s*(?:=\s*|$)(.*)/.exec(line).slice(1)));
+  const number = { type: "number", min: 1, placeholder: "the cluster's default" };
+  const isName = /^[\w.-]{0,249}$/.test(topic);
+  return Action(
+    {
+      title: "Create a topic",
+      verb: "Create",
+      ready: isName,
+      act: () => change("POST", "topics", stated({ topic, partitions, replicas, configs })),
+      then: () => href(["topics", topic]),
+      command: chronik(
+        "topic create",
+        topic || "NAME",
+        partitions && ["-p", partitions],
+        replicas && ["-r", replicas],
+        Object.entries(configs).map((pair) => ["-c", pair.join("=")]),
+      ),
+    },
+    Field("Name", { ...field("topic"), required: true }),
+    !isName && Toned("bad", "A name has up to 249 letters of ASCII, digits, dots, dashes and underscores."),
+    Row(
+      Field("Partitions", { ...field("partitions"), ...number }),
+      Field("Replicas", { ...field("replicas"), ...number }),
+    ),
+    Field("Settings, one a line", {
+      ...field("settings"),
+      rows: 3,
+      placeholder: "retention.ms=86400000\ncleanup.policy=compact",
+    }),
+  );
+});
+
+export const Topics = view(({ query, session }) => {
+  const { filter, skip, internal } = query;
+  return Stack(
+    Row(h1("Topics"), Opener("Create a topic", "create", null, { class: "main", ...needs(session) })),
+    Row(
+      UrlField({ title: "Name contains", name: "filter", query }),
+      Check("Internal topics", internal === "true", (on) => go({ internal: on || null, skip: null })),
+    ),
+    Loaded(useData(withQuery("topics", { filter, skip, internal })), ({ topics, total }) => [
+      Table(
+        "Topics",
+        topics,
+        [
+          ["Name", ({ name }) => a({ href: href(["topics", name]) }, name), "wrap"],
+          counted("Partitions", "partitions"),
+          counted("Replicas", "replicas"),
+          counted("Records", "records"),
+          ["State", State],
+        ],
+        {
+          empty: filter
+            ? "No name contains that."
+            : "There is no topic that you may see. Create one, or run: chronik demo",
+        },
+      ),
+      Pager(total, query),
+    ]),
+    Command(chronik("topic list", null, internal && "-i")),
+    query.do === "create" && Creation(),
+  );
+});

@@ -1,0 +1,51 @@
+import { change, useData } from "../api.js";
+import { chronik, count, span } from "../format.js";
+import { Action, needs, Opener } from "../forms.js";
+import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
+import { tags, view } from "../view.js";
+
+const { h1 } = tags;
+const ABORTABLE = { Ongoing: "warn", Hanging: "bad" };
+
+const place = ({ topic, partition, startOffset }) =>
+  `${topic}:${partition}${startOffset === null ? "" : `@${startOffset}`}`;
+
+function AbortButton({ state, transactionalId, partitions }, session) {
+  if (!ABORTABLE[state]) return null;
+  return state === "Hanging"
+    ? Opener("Abort", "abort-hanging", place(partitions[0]), needs(session))
+    : Opener("Abort", "abort", transactionalId, needs(session));
+}
+
+const Abort = (name, hangs) =>
+  Action(
+    {
+      title: `Abort ${name}`,
+      verb: "Abort",
+      danger: true,
+      act: () => change("POST", "transactions/abort", hangs ? { hanging: name } : { transactionalId: name }),
+      command: hangs ? chronik("transactions abort", null, `--hanging=${name}`) : chronik("transactions abort", name),
+    },
+    Soft("What it has written never counts.", !hangs && " Its producer is fenced, and has to begin anew."),
+  );
+
+export const Transactions = view(({ query, session }) =>
+  Stack(
+    h1("Transactions"),
+    Soft("Readers of committed records wait at the first record of each one that is open."),
+    Loaded(useData("transactions"), ({ transactions, total }) => [
+      Table("Transactions", transactions, [
+        ["Transactional id", (each) => each.transactionalId ?? "–", "wrap"],
+        ["State", ({ state }) => Toned(ABORTABLE[state], state)],
+        ["Producer", ({ producerId }) => producerId, "number"],
+        ["Open for", ({ ageMs }) => span(ageMs && ageMs / 1000), "number"],
+        counted("Records that wait", "blockedRecords"),
+        ["Partitions", ({ partitions }) => partitions.map(place).join(", "), "wrap"],
+        ["Action", (each) => AbortButton(each, session)],
+      ]),
+      total > transactions.length && Soft(`These are the first of ${count(total)}; open ones come first.`),
+    ]),
+    Command(chronik("transactions list")),
+    query.do?.startsWith("abort") && Abort(query.on, query.do === "abort-hanging"),
+  ),
+);

@@ -1,0 +1,90 @@
+// What all pages are made of.
+import { passes } from "./api.js";
+import { count, oneLine } from "./format.js";
+import { go } from "./place.js";
+import { tags, useState, view } from "./view.js";
+
+const { a, button, dd, div, dl, dt, nav, p, pre, span, table, tbody, td, th, thead, tr } = tags;
+
+export const Row = (...children) => div({ class: "row" }, ...children);
+export const Stack = (...children) => div({ class: "stack" }, ...children);
+export const Soft = (...children) => p({ class: "soft" }, ...children);
+export const Toned = (tone, text) => span({ class: tone }, text);
+export const Button = (text, onClick, more = {}) => button({ type: "button", onClick, ...more }, text);
+export const Notice = (tone, ...children) =>
+  p({ class: `notice ${tone}`, role: tone === "bad" ? "alert" : "status" }, span(...children));
+
+/** `links`: text and address of each. */
+export const Tabs = (label, links, current) =>
+  nav(
+    { "aria-label": label },
+    links.map(([text, href]) => a({ href, "aria-current": href === current ? "page" : null }, text)),
+  );
+
+export const Facts = (facts) =>
+  dl(
+    { class: "facts" },
+    Object.entries(facts).map(([name, value]) => div(dt(name), dd(value))),
+  );
+
+/** What `useData` has: what is wrong, and `show` of the last answer. */
+export function Loaded({ data, error }, show) {
+  const again = error && passes(error) && `. Trying again${data ? "; what you see may be old" : ""}.`;
+  return Stack(
+    error && Notice("bad", oneLine(error.message), again),
+    data ? show(data) : !error && p({ class: "soft", "aria-busy": true }, "Loading…"),
+  );
+}
+
+/** `columns`: title, cell of a row, and class of each. */
+export function Table(label, rows, columns, { empty = "There are none.", onRow } = {}) {
+  if (rows.length === 0) return p({ class: "card soft" }, empty);
+  const shown = columns.filter(Boolean);
+  const safe = (cell) => (typeof cell === "string" ? oneLine(cell) : cell);
+  return div(
+    { class: "table", role: "region", "aria-label": label, tabIndex: 0 },
+    table(
+      thead(tr(shown.map(([title, , kind]) => th({ class: kind, scope: "col" }, title)))),
+      tbody(
+        rows.map((row) =>
+          tr(
+            { onClick: onRow && (() => onRow(row)) },
+            shown.map(([title, cell, kind]) => td({ class: kind, "data-title": title }, safe(cell(row)))),
+          ),
+        ),
+      ),
+    ),
+  );
+}
+
+/** A column of counts. */
+export const counted = (title, field) => [title, (row) => count(row[field]), "number"];
+
+const LIST_ROWS = 50;
+const skipOf = (query) => Math.max(0, parseInt(query.skip) || 0);
+
+export const pageOf = (rows, query) => rows.slice(skipOf(query), skipOf(query) + LIST_ROWS);
+
+export function Pager(total, query) {
+  const skip = skipOf(query);
+  if (total <= LIST_ROWS && skip === 0) return null;
+  return Row(
+    Button("Previous", () => go({ skip: Math.max(0, skip - LIST_ROWS) || null }), { disabled: skip === 0 }),
+    Button("Next", () => go({ skip: skip + LIST_ROWS }), { disabled: skip + LIST_ROWS >= total }),
+    Soft(`${count(skip + 1)}–${count(Math.min(total, skip + LIST_ROWS))} of ${count(total)}`),
+  );
+}
+
+/** A browser has a clipboard for pages by https and of its own machine. */
+export const Copy = view(({ text, what }) => {
+  const [copied, setCopied] = useState();
+  return (
+    navigator.clipboard &&
+    Button(copied === text ? "Copied" : "Copy", () => navigator.clipboard.writeText(text).then(() => setCopied(text)), {
+      "aria-label": `Copy ${what}`,
+    })
+  );
+});
+
+/** The command that does the same. */
+export const Command = (text) => div({ class: "command" }, pre(text), Copy({ text, what: "the command" }));

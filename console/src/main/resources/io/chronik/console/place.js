@@ -1,0 +1,45 @@
+// Where the page is: all of its state stands behind the # of its URL.
+import { useEffect, useState } from "./view.js";
+
+/** Without what is null or empty. */
+export const stated = (values) =>
+  Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? "") !== ""));
+
+export function withQuery(path, query) {
+  const text = new URLSearchParams(stated(query)).toString();
+  return text ? `${path}${path.includes("?") ? "&" : "?"}${text}` : path;
+}
+
+export const href = (path, query = {}) => withQuery(`#/${path.map(encodeURIComponent).join("/")}`, query);
+
+function decoded(segment) {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    return segment;
+  }
+}
+
+function here() {
+  const [, path, query] = /^#?\/?([^?]*)(.*)$/s.exec(location.hash);
+  return { path: path.split("/").map(decoded), query: Object.fromEntries(new URLSearchParams(query)) };
+}
+
+/** This place with other values; null takes one away. */
+export const changed = (values) => href(here().path, { ...here().query, ...values });
+
+export const go = (values) => location.assign(changed(values));
+
+/** The same without a step in the browser's history. */
+export const amend = (values) => location.replace(changed(values));
+
+export function usePlace() {
+  const [, setHash] = useState(location.hash);
+  useEffect(() => {
+    const follow = () => setHash(location.hash);
+    follow();
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
+  }, []);
+  return here();
+}

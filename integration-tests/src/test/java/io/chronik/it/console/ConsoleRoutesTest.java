@@ -1,0 +1,281 @@
+package io.chronik.it.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.cli.Chronik;
+import io.chronik.it.cluster.ClusterProcess;
+import io.chronik.it.node.Clients;
+import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Nodes;
+import io.chronik.it.node.Pages;
+import io.chronik.it.node.Ports;
+import io.chronik.it.node.TempDirs;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("node")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ConsoleRoutesTest {
+    private final Path directory = TempDirs.create("chronik-it-console");
+    private final NodeProcess node =
+            Nodes.quick(NodeProcess.in(directory.resolve("open"))).set("group.min.session.timeout.ms", "100");
+    private final Http http = Http.of(node);
+
+    @BeforeAll
+    void start() {
+        node.start();
+    }
+
+    @AfterAll
+    void stop() {
+        node.close();
+        TempDirs.delete(directory);
+    }
+
+    private String chronik(String line) {
+        String[] args = (line + (line.startsWith("generate") ? "" : " -b " + node.bootstrap())).split(" ");
+        StringWriter out = new StringWriter();
+        Chronik.commandLine(args)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(out))
+                .execute(args);
+        return out.toString();
+    }
+
+    private String metrics() {
+        return Pages.get(node.httpAddress(), "/metrics").body();
+    }
+
+    @Test
+    void lagAndResetsAreTheSameOnThePageInTheCommandAndInTheMetrics() {
+        // Given ten records, a thousand seconds apart
+        try (var producer = Clients.producer(node)) {
+            for (int i = 10; i > 0; i--)
+                Clients.get(producer.send(
+                        new ProducerRecord<>("lag", 0, System.currentTimeMillis() - i * 1_000_000L, "k", "v")));
+        }
+        chronik("group reset late -t lag --to 7");
+
+        assertThat(http.get("groups/late").at("/group/lagSeconds").asLong()).isBetween(3_000L, 3_099L);
+        assertThat(chronik("group describe late")).containsPattern("TOTAL-LAG +3\nLAG-SECONDS +30\\d\\d\n");
+        assertThat(metrics())
+                .containsPattern("chronik_consumergroup_lag_seconds\\{consumergroup=\"late\".*} 30\\d\\d.0")
+                .contains("chronik_consumergroup_events_total{consumergroup=\"late\",event=\"reset\"} 1");
+        assertThat(Pattern.compile("(kafka|chronik|process)_\\w+")
+                        .matcher(chronik("generate grafana-dashboard"))
+                        .results()
+                        .map(name -> name.group()))
+                .hasSizeGreaterThan(10)
+                .allMatch(metrics()::contains);
+
+        assertThat(http.get("groups/late/reset?to=start")
+                        .at("/moves/0/readAgain")
+                        .asLong())
+                .isEqualTo(7);
+        assertThat(http.ask("POST", "groups/late/reset", "{'to':'end'}")
+                        .json()
+                        .at("/moves/0/skipped")
+                        .asLong())
+                .isEqualTo(3);
+        assertThat(chronik("group reset late --to undo")).containsPattern("lag +0 +10 +7 +3 +0");
+        assertThat(http.get("groups/late").at("/group/totalLag").asLong()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void theTimelineTellsWhoCameAndWent(String protocol) {
+        http.ask("POST", "topics", "{'topic':'" + protocol + "'}").json();
+        http.ask("POST", "topics/" + protocol + "/records", "{'value':{'a': 1.50}}")
+                .json();
+        try (var consumer =
+                Clients.consumer(node, "group.id", protocol, "group.protocol", protocol, "client.id", "shop")) {
+            consumer.subscribe(List.of(protocol));
+            assertThat(Clients.poll(consumer, 1).getFirst().value()).isEqualTo("{\"a\": 1.50}");
+        }
+
+        assertThat(chronik("group timeline " + protocol))
+                .containsPattern("(?s)joined +shop +127.0.0.1.*left +shop .*closed");
+    }
+
+    @Test
+    void theTimelineTellsWhoFellSilent() {
+        http.ask("POST", "topics", "{'topic':'silent'}").json();
+        http.ask("POST", "topics/silent/records", "{'value':1}").json();
+        // A static member closes without a word.
+        try (var consumer = Clients.consumer(
+                node,
+                "group.id",
+                "silent",
+                "group.instance.id",
+                "one",
+                "session.timeout.ms",
+                2_000,
+                "heartbeat.interval.ms",
+                200)) {
+            consumer.subscribe(List.of("silent"));
+            Clients.poll(consumer, 1);
+        }
+
+        ClusterProcess.await("the expiry")
+                .untilAsserted(() -> assertThat(
+                                http.get("groups/silent").get("timeline").toString())
+                        .contains("expired", "after its last heartbeat"));
+    }
+
+    @Test
+    void anOpenTransactionIsListedAndAborted() {
+        try (var producer = Clients.producer(node, "transactional.id", "stuck")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            Clients.get(producer.send(new ProducerRecord<>("undecided", "never")));
+            http.ask("POST", "topics/undecided/records", "{'value':'behind'}").json();
+            assertThat(http.get("transactions")
+                            .at("/transactions/0/blockedRecords")
+                            .asLong())
+                    .isEqualTo(2);
+
+            http.ask("POST", "transactions/abort", "{'transactionalId':'stuck'}")
+                    .json();
+
+            ClusterProcess.await("the marker")
+                    .untilAsserted(() -> assertThat(http.get("topics/undecided/records?isolation=read_committed")
+                                    .findValuesAsString("text"))
+                            .containsExactly("behind"));
+            assertThat(http.get("topics/undecided/records").findValuesAsString("text"))
+                    .containsExactly("behind", "never");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Origin, http://elsewhere.example, 403",
+        "Origin, null, 403",
+        "Sec-Fetch-Site, cross-site, 403",
+        "Sec-Fetch-Site, same-site, 403",
+        "Content-Type, text/plain, 415"
+    })
+    void otherSitesChangeNothing(String header, String value, int status) {
+        assertThat(http.with(header, value)
+                        .ask("POST", "topics", "{'topic':'forged'}")
+                        .status())
+                .isEqualTo(status);
+        assertThat(http.ask("GET", "topics/forged", "").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aNameThatAnotherSiteHasPointedHereReadsNothing() throws IOException {
+        try (Socket socket = new Socket(node.host(), node.httpPort())) {
+            socket.getOutputStream()
+                    .write("GET /v1/topics HTTP/1.0\r\nHost: elsewhere.example\r\n\r\n".getBytes(UTF_8));
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+                    .contains(" 403 ", "chronik.http.hosts");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "GET topics/metrisc | 404 | did you mean metrics?",
+                "GET topics/a%20b | 400 | a b",
+                "GET topics/metrics/records?limit=0 | 400 | limit is a whole number",
+                "GET topics/metrics/records?from=@soon | 400 | not a time",
+                "GET topics/metrics/records?partition=9 | 404 | has no partition 9",
+                "GET topics/metrics/records?cursor=x | 400 | PARTITION:OFFSET",
+                "GET topics/metrics/records/0:99 | 404 | no record at this offset",
+                "POST topics { | 400 | no JSON",
+                "POST topics {'topic':'metrics'} | 409 | exists",
+                "PATCH topics/metrics {'configs':{'retention.ms':'x'}} | 400 | retention.ms",
+                "PUT topics | 405 | GET, POST",
+                "GET groups/none | 404 | no group none",
+                "PUT nodes/9/drain | 400 | no node 9"
+            })
+    void whatIsWrongIsNamed(String request, int status, String reason) {
+        http.ask("POST", "topics", "{'topic':'metrics'}");
+        String[] parts = (request + " ").split(" ", 3);
+
+        Http.Answer answer = http.ask(parts[0], parts[1], parts[2]);
+
+        assertThat(answer.body()).contains(reason);
+        assertThat(answer.status()).isEqualTo(status);
+    }
+
+    @Test
+    void largeRecordsAreTakenAgainAndAgain() {
+        http.ask("POST", "topics", "{'topic':'large'}").json();
+        for (int i = 0; i < 6; i++)
+            http.ask("POST", "topics/large/records", "{'value':'" + "x".repeat(900_000) + "'}")
+                    .json();
+
+        assertThat(http.get("topics/large/records").toString()).hasSizeLessThan(10_000);
+        assertThat(http.get("topics/large/records/0:5").at("/value/text").asString())
+                .hasSize(900_000);
+    }
+
+    /// Its clients are told an address at which there is nothing, as behind the ports of a container.
+    @Test
+    void aNodeWithLoginsASeedAndAReadOnlyConsole() throws IOException {
+        Path seed = Files.writeString(directory.resolve("seed"), "{\"topic\":\"seeded\",\"value\":\"first\"}");
+        try (NodeProcess guarded = NodeProcess.in(directory.resolve("guarded"))
+                .arguments("--seed", seed.toString())
+                .set("chronik.console", "read-only")
+                .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .set("super.users", "User:ann")
+                .set("advertised.listeners", "PLAINTEXT://127.0.0.1:" + Ports.free(1))
+                .set("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT")
+                .set("sasl.enabled.mechanisms", "PLAIN")
+                .set(
+                        "listener.name.plaintext.plain.sasl.jaas.config",
+                        "org.apache.kafka.common.security.plain.PlainLoginModule required"
+                                + " user_ann=\"secret\" user_bob=\"other\";")
+                .start()) {
+            guarded.terminate();
+            Http nobody = Http.of(guarded.start());
+            assertThat(nobody.ask("GET", "topics", "").status()).isEqualTo(401);
+            assertThat(nobody.ask("POST", "session", "{'user':'ann','password':'guess'}")
+                            .status())
+                    .isEqualTo(401);
+            Http ann = nobody.with(
+                    "Authorization",
+                    "Bearer "
+                            + nobody.ask("POST", "session", "{'user':'ann','password':'secret'}")
+                                    .json()
+                                    .get("token")
+                                    .asString());
+
+            assertThat(ann.get("topics/seeded/records").findValuesAsString("text"))
+                    .containsExactly("first");
+            Http bob = nobody.with(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString("bob:other".getBytes(UTF_8)));
+            assertThat(bob.ask("GET", "topics/seeded/records", "").status()).isEqualTo(403);
+            assertThat(Pattern.compile("\\| `(POST|PUT|PATCH|DELETE) /v1/(\\S+)`")
+                            .matcher(Files.readString(Path.of("../docs/console.md")))
+                            .results()
+                            .filter(route -> !route.group(2).matches(".*(session|search|export)")))
+                    .hasSizeGreaterThan(10)
+                    .allSatisfy(route -> assertThat(ann.ask(route.group(1), route.group(2), "{}")
+                                    .body())
+                            .contains("read-only"));
+            ann.ask("DELETE", "session", "").json();
+            assertThat(ann.ask("GET", "topics", "").status()).isEqualTo(401);
+        }
+    }
+}

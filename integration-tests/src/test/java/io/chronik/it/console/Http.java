@@ -1,0 +1,50 @@
+package io.chronik.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.it.node.NodeProcess;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// A node's routes under `/v1`. `headers` are names and values in turn.
+record Http(String address, List<String> headers) {
+    private static final HttpClient CLIENT =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    record Answer(int status, String body) {
+        JsonNode json() {
+            assertThat(status).as(body).isEqualTo(200);
+            return JsonMapper.shared().readTree(body);
+        }
+    }
+
+    static Http of(NodeProcess node) {
+        return new Http(node.httpAddress(), List.of());
+    }
+
+    Http with(String header, String value) {
+        return new Http(address, List.of(header, value));
+    }
+
+    JsonNode get(String path) {
+        return ask("GET", path, "").json();
+    }
+
+    /// `body` has ' for ".
+    Answer ask(String method, String path, String body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + address + "/v1/" + path))
+                .timeout(Duration.ofSeconds(40))
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        if (!headers.isEmpty()) request.setHeader(headers.get(0), headers.get(1));
+        HttpResponse<String> answer = CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join();
+        return new Answer(answer.statusCode(), answer.body());
+    }
+}

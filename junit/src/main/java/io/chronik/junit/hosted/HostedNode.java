@@ -1,0 +1,126 @@
+package io.chronik.junit.hosted;
+
+import io.chronik.admin.Failure;
+import io.chronik.junit.bridge.Hosted;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.Node;
+import io.chronik.server.StartFailure;
+import io.chronik.server.config.ConfigProblem;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.NodeConfigLoader;
+import io.chronik.server.config.StartFlags;
+import io.chronik.server.logging.Logging;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/// The same node that `chronik start` runs, on loopback and without HTTP.
+public final class HostedNode implements Hosted {
+    /// No test shall wait for what only helps a large cluster.
+    private static final Map<String, String> QUICK = Map.of(
+            "group.initial.rebalance.delay.ms",
+            "0",
+            "group.min.session.timeout.ms",
+            "100",
+            "offsets.topic.num.partitions",
+            "1",
+            "transaction.state.log.num.partitions",
+            "1");
+
+    private final Faults faults = new Faults();
+    private volatile @Nullable Throwable fatal;
+    private @Nullable Running running;
+    private int port;
+
+    private record Running(Node node, Admin admin) {}
+
+    @Override
+    public synchronized int start(Path directory, Map<String, String> settings) {
+        if (fatal != null) throw new IllegalStateException("the node has failed", fatal);
+        if (running != null) return port;
+        System.getProperties().putIfAbsent(Logging.LEVEL_PROPERTY, "WARN");
+        Map<String, String> all = new HashMap<>(QUICK);
+        all.putAll(settings);
+        StartFlags flags = new StartFlags(directory, "127.0.0.1:" + port, "127.0.0.1:0", "off", null, null, null, null);
+        try {
+            NodeConfig config = new NodeConfigLoader(new KafkaConfigCatalog())
+                    .load(
+                            null,
+                            Map.of(),
+                            all.entrySet().stream().map(Object::toString).toList(),
+                            flags);
+            Node node = Node.start(config, failure -> fatal = failure, faults::before);
+            port = node.ports().values().iterator().next();
+            Map<String, Object> client = new HashMap<>(node.inside().clientProperties());
+            client.putAll(Map.of("retry.backoff.ms", 5, "client.id", client.get("client.id") + "-" + port));
+            running = new Running(node, Admin.create(client));
+            return port;
+        } catch (ConfigProblem | StartFailure e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public synchronized void stop() {
+        if (running == null) return;
+        running.admin.close();
+        running.node.close();
+        running = null;
+    }
+
+    @Override
+    public synchronized void clean(List<DeclaredTopic> topics) {
+        try {
+            new Cleaning(running().admin, running().node.inside().image().get()).leave(topics);
+        } catch (Failure e) {
+            throw new IllegalStateException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void slow(Duration delay) {
+        faults.slow(delay);
+    }
+
+    @Override
+    public void refuse(int requests, String error) {
+        faults.refuse(
+                requests,
+                Stream.of(Errors.values())
+                        .filter(known -> known != Errors.NONE && known.name().equals(error))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalStateException("Kafka's protocol has no error " + error)));
+    }
+
+    @Override
+    public synchronized void loseLeadership(String topic, int partition) {
+        TopicImage known = running()
+                .node
+                .inside()
+                .image()
+                .get()
+                .topic(topic)
+                .filter(found ->
+                        partition >= 0 && partition < found.partitions().size())
+                .orElseThrow(() -> new IllegalStateException("there is no partition " + topic + "-" + partition));
+        faults.loseLeadership(new TopicIdPartition(known.id(), partition, topic));
+    }
+
+    @Override
+    public void heal() {
+        faults.heal();
+    }
+
+    private Running running() {
+        if (running == null) throw new IllegalStateException("the node is stopped");
+        return running;
+    }
+}

@@ -1,0 +1,31 @@
+package io.chronik.server;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.deputy.Deputy;
+import io.chronik.server.deputy.InnerWay;
+import io.chronik.server.security.sasl.Logins;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/// What runs in the process of a node may use of it: the console, seeds, the demo. Any thread.
+///
+/// @param rulesCount whether rights are looked at
+/// @param obstacle why the node serves no clients now
+/// @param producedBytes all that it has taken since its start
+public record Inside(
+        NodeConfig config,
+        InnerWay way,
+        Logins logins,
+        BooleanSupplier rulesCount,
+        Supplier<ClusterImage> image,
+        Supplier<Optional<String>> obstacle,
+        LongSupplier producedBytes) {
+    /// For a client to which everything is allowed.
+    public Map<String, Object> clientProperties() {
+        return way.clientProperties(Deputy.OF_NODE);
+    }
+}

@@ -1,0 +1,32 @@
+package io.chronik.server.watch;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The journals of the groups that this node coordinates. Any thread.
+final class GroupJournals {
+    /// More groups have none.
+    private static final int MAX_GROUPS = 2_000;
+
+    private final Map<String, GroupJournal> journals = new ConcurrentHashMap<>();
+
+    GroupJournal of(String group) {
+        return journals.size() < MAX_GROUPS
+                ? journals.computeIfAbsent(group, _ -> new GroupJournal())
+                : find(group).orElseGet(GroupJournal::new);
+    }
+
+    Optional<GroupJournal> find(String group) {
+        return Optional.ofNullable(journals.get(group));
+    }
+
+    Set<String> groups() {
+        return Set.copyOf(journals.keySet());
+    }
+
+    void forget(String group) {
+        journals.remove(group);
+    }
+}
