@@ -1,0 +1,60 @@
+#!/usr/bin/env bash
+# Sourced first by the tests of packages. They need root, and go on in namespaces of their own: with no network but
+# loopback, and with nothing left running or mounted afterwards. $debian is a Debian that has no Java.
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+debian=${CHRONIK_CACHE:-$HOME/.cache/chronik}/debian-root
+
+apart() {
+  if [ -z "${work:-}" ] || [ $$ -ne 1 ]; then
+    work=$(mktemp -d)
+    trap 'rm -rf "$work"' EXIT
+    work=$work unshare --net --mount --pid --uts --fork --kill-child --mount-proc "$0"
+    exit
+  fi
+  ip link set lo up
+  hostname localhost
+  root=$work/root
+}
+
+fetch_debian() {
+  [ ! -d "$debian" ] || return 0
+  rm -rf "$debian.new"
+  debootstrap --variant=minbase --include=curl,systemd bookworm "$debian.new" >/dev/null
+  mv "$debian.new" "$debian"
+}
+
+mount_root() {
+  mount --bind "$root" "$root"
+  mount -t proc proc "$root/proc"
+  for device in null zero random urandom; do
+    [ -e "$root/dev/$device" ] || touch "$root/dev/$device"
+    mount --bind "/dev/$device" "$root/dev/$device"
+  done
+  echo '127.0.0.1 localhost' >"$root/etc/hosts"
+}
+
+inside() {
+  env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 chroot "$root" "$@"
+}
+
+# The one in the directory $1.
+install_package() {
+  cp "$1"/chronik_*.deb "$root/tmp/chronik.deb"
+  inside dpkg -i /tmp/chronik.deb >/dev/null
+}
+
+# expect WHAT WANTED SEEN
+expect() {
+  [ "$2" = "$3" ] || { printf 'FAILED: %s: wanted %s, saw %s\n' "$@" && tail -n 20 "$work/log" && exit 1; }
+  echo "ok: $1"
+}
+
+# await WHAT COMMAND...
+await() {
+  local end=$((SECONDS + 40))
+  until "${@:2}" >/dev/null 2>&1; do
+    [ $SECONDS -lt $end ] || expect "$1" "it within 40 s" nothing
+    sleep 0.1
+  done
+}
