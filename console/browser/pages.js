@@ -6,9 +6,10 @@ import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
 import { background, chronik, openPage, startCluster } from "./stage.js";
 
-// Beside other tests a node may wait for a processor; none shall be taken for dead because of that.
+// Beside the browser a node may wait for a processor; none shall be taken for dead because of that.
 const SETTINGS = [
   "offsets.topic.num.partitions=3",
+  "transaction.state.log.num.partitions=3",
   "group.initial.rebalance.delay.ms=0",
   "broker.session.timeout.ms=9000",
   "controller.quorum.fetch.timeout.ms=4000",
@@ -221,7 +222,7 @@ test("groups of any name open, and their commands keep them one word", async () 
   await look("odd-group");
 });
 
-test("nodes are drained, and transactions listed", async () => {
+test("nodes are drained, and transactions aborted", async () => {
   await open("nodes");
   await button("Drain node 3").click();
   await confirm("Drain");
@@ -232,7 +233,17 @@ test("nodes are drained, and transactions listed", async () => {
   await see("This cluster is open");
   await open("transactions");
   await see("There are none");
+  const writer = background(
+    ["-P", "-b", process.env.CHRONIK_BOOTSTRAP, "-t", "demo-payments", "-X", "transactional.id=stuck"],
+    "kcat",
+  );
+  writer.stdin.write("undecided\n".repeat(1000));
+  await see("Ongoing");
+  writer.kill("SIGKILL");
   await look("transactions");
+  await button("Abort").click();
+  await confirm("Abort");
+  await page.getByText("Ongoing").waitFor({ state: "detached" });
 });
 
 test("in a secured cluster a user may do what the rules allow, and no more", async () => {

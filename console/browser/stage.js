@@ -14,7 +14,7 @@ export const chronik = (args, input) =>
 
 /** Until this process ends. */
 export function background(args, other = program) {
-  children.push(spawn(other, args, { cwd: directory, stdio: "ignore" }));
+  children.push(spawn(other, args, { cwd: directory, stdio: ["pipe", "ignore", "ignore"] }));
   children.at(-1).unref();
   return children.at(-1);
 }

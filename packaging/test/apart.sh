@@ -2,6 +2,7 @@
 # Sourced first by the tests of packages. They need root, and go on in namespaces of their own: with no network but
 # loopback, and with nothing left running or mounted afterwards. $debian is a Debian that has no Java.
 set -euo pipefail
+# shellcheck disable=SC2034 # For the tests.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 debian=${CHRONIK_CACHE:-$HOME/.cache/chronik}/debian-root
 

@@ -5,6 +5,7 @@ import { useEffect, useRef, useState } from "./view.js";
 const STEP_MS = 700;
 const BUDGET_BYTES = 1e9;
 const BUDGET_MS = 30000;
+const RETRIES = 3;
 const LIVE_MS = 1000;
 const NOTHING = { records: [], scannedRecords: 0, scannedBytes: 0, tooLarge: 0, offline: [] };
 
@@ -17,12 +18,24 @@ const joined = (before, page, records) => ({
   tooLarge: before.tooLarge + page.tooLarge,
 });
 
+/** A leader may be moving, or a topic so new that not all nodes know it. */
+async function patiently(ask, more) {
+  for (let left = RETRIES; ; left--) {
+    try {
+      return await ask(more);
+    } catch (error) {
+      if (left === 0 || !(passes(error) || error.status === 404)) throw error;
+      await rest(STEP_MS);
+    }
+  }
+}
+
 /** Until the page is full, nothing is left, or the budget is used up. */
 async function fill(ask, limit, first, show) {
   const endMs = performance.now() + BUDGET_MS;
   const endBytes = first.scannedBytes + BUDGET_BYTES;
   for (let found = first, running = true; running;) {
-    const page = await ask({
+    const page = await patiently(ask, {
       limit: limit - found.records.length,
       maxBytes: endBytes - found.scannedBytes,
       ...(found.cursor && { cursor: found.cursor }),

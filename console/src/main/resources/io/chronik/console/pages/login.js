@@ -1,6 +1,6 @@
 import { request, setToken } from "../api.js";
 import { Field, Form, useFields, useWork } from "../forms.js";
-import { Button, Row, Soft } from "../parts.js";
+import { Button, Command, Row, Soft } from "../parts.js";
 import { tags, view } from "../view.js";
 
 const { button, h1 } = tags;
@@ -12,12 +12,12 @@ export const Login = view(({ without }) => {
     work.run,
     { class: "card stack login" },
     h1("Log in"),
-    Soft(
-      "As a user of this cluster. You may do here what its rules allow you. The administrator gets a password by: chronik security user set admin",
-    ),
+    Soft("As a user of this cluster. You may do here what its rules allow you."),
     Field("User", { ...field("user"), required: true, autocomplete: "username" }),
     Field("Password", { ...field("password"), required: true, type: "password", autocomplete: "current-password" }),
     work.problem,
     Row(button({ class: "main", disabled: work.busy }, "Log in"), without && Button("Go on without a name", without)),
+    Soft("This gives the administrator a password:"),
+    Command("chronik security user set admin"),
   );
 });

@@ -12,7 +12,11 @@ const CHARTS = [
   ["Records in", "recordsIn", (value) => `${roughly(value)}/s`],
   ["Bytes in", "bytesIn", perSecond],
   ["Bytes out", "bytesOut", perSecond],
-  ["fsync p99, slowest node", "fsyncP99Ms", (value) => `${roughly(value)} ms`],
+  [
+    "fsync p99, slowest node",
+    "fsyncP99Ms",
+    (value) => (value < 1000 ? `${roughly(value)} ms` : `${roughly(value / 1000)} s`),
+  ],
   ["Under-replicated partitions", "underReplicated", roughly],
   ["Free on the fullest disk", "diskFreeBytes", bytes],
 ];
