@@ -1,7 +1,7 @@
 package io.chronik.server.sentinel;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -49,17 +49,12 @@ final class SentinelLaunch {
         return builder.start();
     }
 
-    /// Only what has the classes of this package.
-    private static String classPath() throws IOException {
-        try {
-            return Path.of(Sentinel.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
-        }
+    /// Only what has the classes of this package. Not by their code source: for classes from an archive that is where
+    /// the jar was when the archive was made.
+    private static String classPath() {
+        String file = Sentinel.class.getName().replace('.', '/') + ".class";
+        String found = String.valueOf(Sentinel.class.getResource("/" + file));
+        String home = found.substring(0, found.length() - file.length()).replaceAll("^jar:|!/$", "");
+        return Path.of(URI.create(home)).toString();
     }
 }
