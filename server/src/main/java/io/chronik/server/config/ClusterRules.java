@@ -116,8 +116,8 @@ final class ClusterRules {
         if (!elsewhere || (founders.size() == 1 && members.isEmpty())) return;
         for (Listener client : clients) {
             HostPort told = client.advertised() != null ? client.advertised() : client.bind();
-            // Bound widely and advertised as localhost: the port that a container publishes.
-            if (isLocal(told) && !client.bind().isWildcard())
+            boolean isPublished = client.bind().isWildcard() && settings.flag("chronik.advertised.loopback.allow");
+            if (isLocal(told) && !isPublished)
                 problems.add("listener " + client.name() + ": the other nodes would send clients to " + told
                         + ", which only this machine reaches; set --listen (or advertised.listeners) to an address of"
                         + " this machine that clients use, and chronik.insecure.listener.allow=true");

@@ -14,6 +14,7 @@ class PublishedPortTest {
                 "controller.quorum.voters=1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093",
                 "listeners=PLAINTEXT://" + bound + ",CONTROLLER://:9093",
                 "advertised.listeners=PLAINTEXT://localhost:29092",
+                "chronik.advertised.loopback.allow=true",
                 "chronik.insecure.listener.allow=true");
         return new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
     }
