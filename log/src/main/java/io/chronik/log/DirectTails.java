@@ -167,8 +167,8 @@ final class DirectTails implements AutoCloseable {
             found.writes.write(writes);
             some.forEach(DirectTail::onWritten);
         } catch (IOException e) {
-            giveUp(e);
             for (DirectTail tail : some) spill(tail);
+            giveUp(e);
         }
     }
 

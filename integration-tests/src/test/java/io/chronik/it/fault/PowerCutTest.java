@@ -39,6 +39,9 @@ class PowerCutTest {
     /// The number that each record is made of.
     private final Map<Place, Long> acknowledged = new ConcurrentHashMap<>();
 
+    /// Of the node's log, those of processes that have ended: a disk without power refuses direct writes too.
+    private int linesBefore;
+
     private record Place(int partition, long offset) {}
 
     @ParameterizedTest
@@ -83,7 +86,6 @@ class PowerCutTest {
             assertThat(acknowledged.keySet())
                     .as("lost or changed, seed " + SEED)
                     .isEmpty();
-            assertThat(node.logLines()).noneMatch(line -> line.contains("through the page cache"));
         }
     }
 
@@ -99,7 +101,10 @@ class PowerCutTest {
                     .pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions() // Small files come and go.
                     .until(() -> acknowledged.size() >= enough && hasRoomAhead(node));
+            assertThat(node.logLines().stream().skip(linesBefore))
+                    .noneMatch(line -> line.contains("through the page cache"));
             end.run();
+            linesBefore = node.logLines().size();
         } finally {
             sender.interrupt();
             sender.join();
