@@ -6,9 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -38,9 +36,6 @@ final class CommitJournal implements AutoCloseable {
     /// So long after its first round the files of a half are synced, also when it is not full.
     private static final long MAX_AGE_MS = 2_000;
 
-    /// So many files a half keeps open at most.
-    private static final int MAX_SEGMENTS = 1_000;
-
     private static final int ZEROS_BYTES = 1 << 20;
 
     private final Disk disk;
@@ -53,7 +48,7 @@ final class CommitJournal implements AutoCloseable {
     private final AtomicReference<Throwable> failure;
     private final Consumer<Throwable> onSyncFailed;
     private final SegmentSync segmentSync;
-    private final Half[] halves = {new Half(), new Half()};
+    private final JournalHalf[] halves = {new JournalHalf(), new JournalHalf()};
 
     private State state = State.NOT_MADE;
     private @Nullable DiskFile file;
@@ -78,17 +73,6 @@ final class CommitJournal implements AutoCloseable {
         READY,
         /// Closed, or not wanted, or there is no room for it on the disk.
         NONE
-    }
-
-    private static final class Half {
-        int usedBytes;
-
-        /// Its first round that is to be replayed.
-        long neededFrom;
-
-        /// The files that its rounds were about and that are not synced since, and up to where. They are kept open:
-        /// that a write-back has failed is told to who has the file open.
-        final Map<Segment, Integer> unsynced = new LinkedHashMap<>();
     }
 
     /// Each half has `halfBytes`; 0: there is no journal. `sessionIds` gives numbers that no other start has had.
@@ -188,7 +172,8 @@ final class CommitJournal implements AutoCloseable {
         long bytes = 0;
         for (SyncTask task : tasks) bytes += task.bytes();
         long size = JournalRound.sizeBytes(tasks.size(), bytes);
-        if (size > MAX_ROUND_BYTES || tasks.size() > MAX_SEGMENTS || !makeRoom((int) size, tasks.size())) return tasks;
+        if (size > MAX_ROUND_BYTES || tasks.size() > JournalHalf.MAX_SEGMENTS || !makeRoom((int) size, tasks))
+            return tasks;
         // Not when the file is opened: a start after a crash would wait for it.
         if (size > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_ROUND_BYTES);
         List<SyncTask> others = new ArrayList<>();
@@ -214,11 +199,10 @@ final class CommitJournal implements AutoCloseable {
         return others;
     }
 
-    /// For a round of so many bytes and logs. May wait, and the monitor is free meanwhile. False when there is no
-    /// journal.
-    private boolean makeRoom(int size, int logs) throws IOException {
-        Half half = halves[active];
-        boolean full = half.usedBytes + size > halfBytes || half.unsynced.size() + logs > MAX_SEGMENTS;
+    /// For a round of so many bytes. May wait, and the monitor is free meanwhile. False when there is no journal.
+    private boolean makeRoom(int size, List<SyncTask> tasks) throws IOException {
+        JournalHalf half = halves[active];
+        boolean full = half.usedBytes + size > halfBytes || !half.canKeepOpen(tasks);
         if (full && state == State.READY) {
             awaitSyncing();
             if (state == State.READY && half == halves[active]) change();
@@ -228,7 +212,7 @@ final class CommitJournal implements AutoCloseable {
 
     /// False when the segment was deleted meanwhile.
     private boolean keepOpen(JournalPart part) throws IOException {
-        Half half = halves[active];
+        JournalHalf half = halves[active];
         if (half.unsynced.containsKey(part.segment())) return true;
         try {
             var _ = part.segment().file().acquire();
@@ -256,7 +240,7 @@ final class CommitJournal implements AutoCloseable {
     }
 
     private long neededFrom() {
-        Half earlier = halves[1 - active];
+        JournalHalf earlier = halves[1 - active];
         return earlier.unsynced.isEmpty() ? halves[active].neededFrom : earlier.neededFrom;
     }
 
@@ -275,7 +259,7 @@ final class CommitJournal implements AutoCloseable {
     private void writeBuffer() throws IOException {
         DiskFile open = file;
         if (open == null) throw new IOException("the commit journal is closed");
-        Half half = halves[active];
+        JournalHalf half = halves[active];
         int size = buffer.limit();
         open.write(buffer, (long) active * halfBytes + half.usedBytes);
         open.sync();
@@ -297,7 +281,7 @@ final class CommitJournal implements AutoCloseable {
 
     /// The other half is written from now on, and the files of this one are synced.
     private void change() {
-        Half full = halves[active];
+        JournalHalf full = halves[active];
         turn();
         syncing = true;
         background.execute(() -> syncFiles(full));
@@ -310,11 +294,11 @@ final class CommitJournal implements AutoCloseable {
         turn++;
     }
 
-    private void syncFiles(Half full) {
+    private void syncFiles(JournalHalf full) {
         try {
             segmentSync.sync(full.unsynced);
             synchronized (this) {
-                onFilesSynced(full);
+                full.onFilesSynced();
             }
         } catch (IOException | RuntimeException e) {
             onSyncFailed.accept(e);
@@ -324,14 +308,6 @@ final class CommitJournal implements AutoCloseable {
                 notifyAll();
             }
         }
-    }
-
-    private static void onFilesSynced(Half half) {
-        half.unsynced.forEach((segment, to) -> {
-            segment.onFileSynced(to);
-            segment.file().release();
-        });
-        half.unsynced.clear();
     }
 
     private void awaitSyncing() throws IOException {
@@ -358,7 +334,7 @@ final class CommitJournal implements AutoCloseable {
         awaitSyncing();
         if (state != State.READY) return;
         segmentSync.sync(halves[active].unsynced);
-        onFilesSynced(halves[active]);
+        halves[active].onFilesSynced();
         writeReset();
     }
 
