@@ -1,6 +1,9 @@
 package io.chronik.cli;
 
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
+import java.text.DecimalFormatSymbols;
+import java.util.Locale;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerBuilder;
 import javax.management.MBeanServerDelegate;
@@ -9,17 +12,28 @@ import javax.management.MBeanServerDelegate;
 final class QuickStart {
     private QuickStart() {}
 
-    /// Jars are opened beside the reading of the command line: the first library that looks for a service needs all.
     static void ofNode() {
         withoutGroovy();
-        Thread.ofPlatform().name("open-jars").daemon().start(() -> {
-            var _ = ClassLoader.getSystemResource("in-no-jar");
-        });
+        meanwhile(() -> {});
     }
 
     static void ofCommand() {
         withoutGroovy();
         System.setProperty("javax.management.builder.initial", NoBeans.class.getName());
+        meanwhile(() -> {
+            var _ = DecimalFormatSymbols.getInstance(Locale.ENGLISH);
+            var _ = ManagementFactory.getPlatformMBeanServer();
+        });
+    }
+
+    /// Beside the reading of the command line: opens the jars, because the first library that looks for a service needs
+    /// all, and then makes what is `neededLater`. Of the JDK only: two threads that initialize the classes of a
+    /// library may wait for each other.
+    private static void meanwhile(Runnable neededLater) {
+        Thread.ofPlatform().name("quick-start").daemon().start(() -> {
+            var _ = ClassLoader.getSystemResource("in-no-jar");
+            neededLater.run();
+        });
     }
 
     /// Picocli would open every jar to look for it.
