@@ -2,6 +2,7 @@ package io.chronik.admin.record;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -20,18 +21,20 @@ final class JsonField {
     private final @Nullable BigDecimal number;
 
     /// What must stand in the bytes, unless they have escapes: looking is faster than parsing.
-    private final Needle needed;
+    private final Predicate<Run> needed;
 
     JsonField(String path, String operator, String text) {
         this.path = List.of(path.split("\\.", -1));
         this.operator = operator;
         this.text = text;
         this.number = text.matches("-?[0-9]+(\\.[0-9]+)?") ? new BigDecimal(text) : null;
-        this.needed = new Needle(operator.startsWith("=") && number == null ? text : this.path.getLast());
+        this.needed = number == null
+                ? new Needle(operator.startsWith("=") ? text : this.path.getLast())::isIn
+                : NumberGlance.of(this.path.getLast(), operator, number.doubleValue())::mayBeIn;
     }
 
     boolean holdsIn(@Nullable Run run) {
-        if (run == null || !(needed.isIn(run) || hasEscapes(run))) return false;
+        if (run == null || !(needed.test(run) || hasEscapes(run))) return false;
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), run.array(), run.from(), run.size())) {
             return json.nextToken() != null && holds(json, 0);
         } catch (JacksonException | NumberFormatException noJson) {

@@ -23,17 +23,21 @@ final class Needle {
     }
 
     boolean isIn(@Nullable Run run) {
-        if (run == null) return false;
+        return run != null && endIn(run, run.from()) >= 0;
+    }
+
+    /// Where the first one ends that begins at `from` or later; -1 without one.
+    int endIn(Run run, int from) {
         int last = wanted.length - 1;
-        if (last < 0) return true;
+        if (last < 0) return from;
         byte[] bytes = run.array();
         int folded = wanted[last] | ' ';
-        for (int at = run.from() + last; at < run.to(); at += skip[bytes[at] & 0xff]) {
+        for (int at = from + last; at < run.to(); at += skip[bytes[at] & 0xff]) {
             if ((bytes[at] | ' ') != folded) continue;
             int same = 0;
             while (same <= last && lower(bytes[at - same]) == wanted[last - same]) same++;
-            if (same > last) return true;
+            if (same > last) return at + 1;
         }
-        return false;
+        return -1;
     }
 }

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -74,6 +77,29 @@ class FilterTest {
             })
     void theseDoNot(String filter) {
         assertThat(finds(filter, VALUE)).isFalse();
+    }
+
+    @Test
+    void numbersCompareExactlyHoweverTheyAreWritten() {
+        List<String> plain =
+                List.of("0", "-0.0", "0.3", "0.30000000000000001", "-7", "-7.05", "12.50", "12.5", "9007199254740993");
+        Map<String, IntPredicate> operators = Map.of(
+                "=", order -> order == 0,
+                "!=", order -> order != 0,
+                "<", order -> order < 0,
+                "<=", order -> order <= 0,
+                ">", order -> order > 0,
+                ">=", order -> order >= 0);
+        for (String form :
+                List.of("{'n':%s}", "{'a':{'n':-99,'N':99},'n' : %s,'z':1}", "{'a':'n','n':\n[%s]}", "{'n':%se0}"))
+            for (String written : plain)
+                for (String asked : plain) {
+                    String json = form.formatted(written).replace('\'', '"');
+                    int order = new BigDecimal(written).compareTo(new BigDecimal(asked));
+                    operators.forEach((operator, holds) -> assertThat(finds("value.n" + operator + asked, json))
+                            .as("%s %s %s", json, operator, asked)
+                            .isEqualTo(holds.test(order)));
+                }
     }
 
     @Test
