@@ -135,7 +135,7 @@ public final class Seed {
             for (NewTopic topic : topics.values()) {
                 if (!existing.contains(topic.name()))
                     at("seed of topic " + topic.name(), () -> {
-                        if (create(admin, topic)) fill(admin, properties, topic.name());
+                        if (create(admin, topic)) fill(properties, topic.name());
                     });
             }
         }
@@ -160,8 +160,8 @@ public final class Seed {
         }
     }
 
-    /// A topic whose records are refused goes again, or the next start would take it for done.
-    private void fill(Admin admin, Map<String, Object> properties, String topic) {
+    /// A topic whose records are refused stays: clients may have written to it.
+    private void fill(Map<String, Object> properties, String topic) {
         List<NewRecord> own = records.get(topic);
         if (own == null) return;
         try (var producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -175,8 +175,8 @@ public final class Seed {
                     .toList()
                     .forEach(Answers::await);
         } catch (Failure refused) {
-            Answers.await(admin.deleteTopics(List.of(topic)).all());
-            throw refused;
+            throw new Failure(
+                    refused.getMessage() + " (the topic stays as it is; delete it to have it seeded again)", refused);
         }
     }
 }
