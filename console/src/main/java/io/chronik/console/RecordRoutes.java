@@ -14,14 +14,12 @@ import io.chronik.admin.record.Log;
 import io.chronik.admin.record.NewRecord;
 import io.chronik.admin.record.Search;
 import io.chronik.server.http.AdminHttp.Content;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -123,7 +121,7 @@ record RecordRoutes(Scans scans) {
 
     private Content one(Call call) {
         Spot spot = Spot.parse(call.given().text("at"));
-        return whole(call, List.of(spot), Export.SINGLE);
+        return new Download(scans, call, List.of(spot), Export.SINGLE).content();
     }
 
     /// The records `at` some places, or those that a search finds.
@@ -137,32 +135,7 @@ record RecordRoutes(Scans scans) {
                         .toList());
         if (spots.size() > MOST_RECORDS)
             throw new Failure("an export has at most " + MOST_RECORDS + " records; `chronik consume` has no limit");
-        return whole(call, spots, format);
-    }
-
-    /// A record may be large, so it is in memory only while a scan is held. The first is tried before, so that what is
-    /// wrong has a status.
-    private Content whole(Call call, List<Spot> spots, Export format) {
-        TopicLogs logs = TopicLogs.of(call);
-        try (var _ = scans.begin(Duration.ZERO)) {
-            boolean isThere = spots.isEmpty()
-                    || call.onWire(wire -> logs.whole(wire, spots.getFirst())).isPresent();
-            if (!isThere && format == Export.SINGLE)
-                throw new Refusal(
-                        404,
-                        "there is no record at this offset: it is deleted, yet to come, or the end of a transaction");
-        }
-        return new Content(200, format.type(), false, Map.of(), out -> {
-            try (var _ = scans.begin(Duration.ZERO)) {
-                format.begin(out);
-                for (Spot spot : spots) {
-                    Optional<Found> found = call.onWire(wire -> logs.whole(wire, spot));
-                    if (found.isPresent()) format.write(logs.topic().name(), found.get(), out);
-                }
-            } catch (Failure | Refusal e) {
-                throw new IOException(e);
-            }
-        });
+        return new Download(scans, call, spots, format).content();
     }
 
     /// Without a partition a key chooses it, as in Kafka's Java producer.

@@ -45,6 +45,17 @@ public record Found(
         }
     }
 
+    /// About what it has when it is whole.
+    public long bytes() {
+        long bytes = size(key) + size(value);
+        for (Header header : headers) bytes += BYTES_PER_HEADER + header.key().length() + size(header.value());
+        return bytes;
+    }
+
+    private static long size(@Nullable Payload payload) {
+        return payload == null ? 0 : payload.size();
+    }
+
     /// The key, the value and all headers together have `maxBytes` each.
     static Found of(int partition, Stored record, int maxBytes) {
         List<Header> headers = new ArrayList<>();

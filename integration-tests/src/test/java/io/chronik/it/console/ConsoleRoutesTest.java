@@ -17,6 +17,8 @@ import java.io.StringWriter;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -140,6 +142,27 @@ class ConsoleRoutesTest {
     }
 
     @Test
+    void theTimelineTellsWhoWasFenced() {
+        http.ask("POST", "topics", "{'topic':'twins'}").json();
+        http.ask("POST", "topics/twins/records", "{'value':1}").json();
+        Object[] settings = {
+            "group.id", "twins", "group.instance.id", "one", "heartbeat.interval.ms", 200, "enable.auto.commit", false
+        };
+        try (var first = Clients.consumer(node, settings);
+                var second = Clients.consumer(node, settings)) {
+            for (var consumer : List.of(first, second)) {
+                consumer.subscribe(List.of("twins"));
+                Clients.poll(consumer, 1);
+            }
+
+            ClusterProcess.await("the fencing")
+                    .untilAsserted(() -> assertThat(
+                                    http.get("groups/twins").get("timeline").toString())
+                            .contains("fenced", "has taken its group.instance.id"));
+        }
+    }
+
+    @Test
     void anOpenTransactionIsListedAndAborted() {
         try (var producer = Clients.producer(node, "transactional.id", "stuck")) {
             producer.initTransactions();
@@ -228,6 +251,63 @@ class ConsoleRoutesTest {
         assertThat(http.get("topics/large/records").toString()).hasSizeLessThan(10_000);
         assertThat(http.get("topics/large/records/0:5").at("/value/text").asString())
                 .hasSize(900_000);
+    }
+
+    @Test
+    void downloadsThatStandStillKeepNobodyFromSearching() throws IOException {
+        http.ask("POST", "topics", "{'topic':'slow'}").json();
+        http.ask("POST", "topics/slow/records", "{'value':'" + "x".repeat(900_000) + "'}")
+                .json();
+        List<Socket> visitors = new ArrayList<>();
+        try {
+            for (int i = 0; i < 4; i++) {
+                Socket visitor = new Socket(node.host(), node.httpPort());
+                visitors.add(visitor);
+                visitor.getOutputStream()
+                        .write(("POST /v1/topics/slow/export?at=0:0" + ",0:0".repeat(99)
+                                        + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n\r\n")
+                                .getBytes(UTF_8));
+                assertThat(new String(visitor.getInputStream().readNBytes(2_000_000), 0, 20, UTF_8))
+                        .contains(" 200 ");
+            }
+
+            assertThat(http.get("topics/slow/records").get("records")).hasSize(1);
+        } finally {
+            for (Socket visitor : visitors) visitor.close();
+        }
+    }
+
+    @Test
+    void anExportHasEachRecordOnceWhateverItsSize() {
+        List<Integer> sizes = List.of(5, 3_000_000, 600_000, 600_001, 7, 2_500_000, 9);
+        http.ask("POST", "topics", "{'topic':'sizes','configs':{'max.message.bytes':4000000}}")
+                .json();
+        for (int size : sizes)
+            http.ask("POST", "topics/sizes/records", "{'value':'" + "X".repeat(size) + "'}")
+                    .json();
+
+        assertThat(http.ask("POST", "topics/sizes/export", "{'from':'oldest'}")
+                        .body()
+                        .lines())
+                .map(line -> line.lastIndexOf('X') + 1 - line.indexOf('X'))
+                .isEqualTo(sizes);
+    }
+
+    @Test
+    void aSeedThatIsRefusedEndsTheStartAndDeletesNothing() throws IOException {
+        Path seed = Files.writeString(
+                directory.resolve("too large"),
+                "{'topic':'t','value':'taken'}\n{'topic':'t','value':'%s'}"
+                        .formatted("x".repeat(2_000_000))
+                        .replace('\'', '"'));
+        try (NodeProcess seeded = NodeProcess.in(directory.resolve("refused")).arguments("--seed", seed.toString())) {
+            assertThat(seeded.launch().join()).isFalse();
+            assertThat(seeded.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
+            assertThat(seeded.tail()).contains("seed of topic t", "delete it");
+
+            assertThat(Http.of(seeded.start()).get("topics/t/records").findValuesAsString("text"))
+                    .containsExactly("taken");
+        }
     }
 
     /// Its clients are told an address at which there is nothing, as behind the ports of a container.
