@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /// registered is not advertised, and ends the connection of whoever sends it. Immutable; any thread.
 ///
 /// Which API belongs to which kind of listener is decided here, not by the library: what nodes say to each other is
-/// taken on the internal listener only, and nothing there is for clients.
+/// taken on the internal listener only. Deputies (ADR 0057) get the APIs of clients there.
 public final class Apis implements RequestHandler {
     /// Versions `[min, max]` as advertised.
     public record Range(short min, short max) {}

@@ -18,7 +18,8 @@ record EnvironmentSettings(List<Setting> settings, List<String> others) {
             Map.of("CLUSTER_ID", "chronik.cluster.id", "KAFKA_KRAFT_CLUSTER_ID", "chronik.cluster.id");
     private static final Pattern NOT_A_SETTING = Pattern.compile(
             "KAFKA_(.*OPTS|LOG4J_.*|TOOLS_.*|JMX_.*|HOME|VERSION|DEBUG|MODE|USER|CLASSPATH|SCALA_VERSION|ENABLE_KRAFT"
-                    + "|CREATE_TOPICS(_SEPARATOR)?|VOLUME_DIR|CONF_DIR|BASE_DIR|CERTS_DIR|HEAP_.*|ZOOKEEPER_CLIENT_CNXN_SOCKET"
+                    + "|CREATE_TOPICS(_SEPARATOR)?|VOLUME_DIR|CONF_DIR|BASE_DIR|CERTS_DIR"
+                    + "|HEAP_.*|ZOOKEEPER_CLIENT_CNXN_SOCKET"
                     + "|(.*_)?SERVICE_(HOST|PORT)(_.*)?|(.*_)?PORT(_\\d+_(TCP|UDP)(_(PROTO|PORT|ADDR))?)?)");
 
     static EnvironmentSettings of(Map<String, String> environment, KafkaConfigCatalog catalog) {

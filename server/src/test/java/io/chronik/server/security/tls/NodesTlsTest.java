@@ -1,0 +1,50 @@
+package io.chronik.server.security.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.server.net.Encryption.Mode;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Whom a client within a node believes.
+class NodesTlsTest {
+    private final TestAuthority authority = new TestAuthority();
+
+    NodesTlsTest() throws Exception {}
+
+    private boolean shakesHandsWith(KeyMaterial other) throws Exception {
+        NodesTls here = new NodesTls();
+        here.use(authority.node("one", 1), Mode.REQUIRED, true);
+        NodesTls there = new NodesTls();
+        there.use(other, Mode.REQUIRED, true);
+        SslHandler checking = new SslHandler(here.checkingEngine());
+        EmbeddedChannel client = new EmbeddedChannel(checking);
+        EmbeddedChannel server = new EmbeddedChannel(there.context().newHandler(ByteBufAllocator.DEFAULT));
+        while (!client.outboundMessages().isEmpty()) {
+            server.writeInbound(client.<Object>readOutbound());
+            while (!server.outboundMessages().isEmpty()) client.writeInbound(server.<Object>readOutbound());
+        }
+        return checking.handshakeFuture().isSuccess();
+    }
+
+    @Test
+    void aNodeOfItsCluster() throws Exception {
+        assertThat(shakesHandsWith(authority.node("one", 2))).isTrue();
+    }
+
+    @Test
+    void nobodyElse() throws Exception {
+        var user = authority.issue("CN=node-2");
+        KeyMaterial ofUser = new KeyMaterial(
+                user.keys().getPrivate(), List.of(user.certificate()), List.of(authority.certificate()));
+
+        assertThatThrownBy(() -> shakesHandsWith(ofUser)).hasStackTraceContaining("not that of a node");
+        assertThatThrownBy(() -> shakesHandsWith(authority.node("two", 2))).hasStackTraceContaining("another cluster");
+        assertThatThrownBy(() -> shakesHandsWith(new TestAuthority().node("one", 2)))
+                .hasStackTraceContaining("PKIX");
+    }
+}
