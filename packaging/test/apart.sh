@@ -41,8 +41,8 @@ inside() {
 
 # The one in the directory $1.
 install_package() {
-  cp "$1"/chronik_*.deb "$root/tmp/chronik.deb"
-  inside dpkg -i /tmp/chronik.deb >/dev/null
+  cp "$1"/chronik_*.deb "$root/root/chronik.deb"
+  inside dpkg -i /root/chronik.deb >/dev/null
 }
 
 # expect WHAT WANTED SEEN
