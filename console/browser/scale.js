@@ -28,11 +28,11 @@ async function timed(work) {
 }
 
 /** As the page does it, for at least `ms`. Gives MB/s. */
-async function scan(filter, ms) {
+async function scan(filter, ms, maxMs = 700) {
   const began = performance.now();
   let bytes = 0;
   for (let cursor = ""; performance.now() - began < ms;) {
-    const page = await ask(`topics/large/records?${new URLSearchParams({ filter, cursor, maxMs: 700 })}`);
+    const page = await ask(`topics/large/records?${new URLSearchParams({ filter, cursor, maxMs })}`);
     bytes += page.scannedBytes;
     cursor = page.stopped === "end" ? "" : page.cursor;
   }
@@ -58,6 +58,7 @@ await times(10, () =>
 );
 
 const page = await openPage();
+const browser = await page.context().newCDPSession(page);
 const full = () => page.getByText("50 records").waitFor();
 report("the very first visit, until its records are there, ms", [
   await timed(() => page.goto(`http://${node.http}/#/topics/large`).then(full)),
@@ -77,15 +78,32 @@ report("first page, ms", await times(9, () => timed(() => ask("topics/large/reco
 await times(50, () =>
   Promise.all([page.waitForResponse(/search/), page.getByRole("button", { name: "Older" }).click()]).then(full),
 );
-report("heap after 50 pages, MB", [
-  (await (await page.context().newCDPSession(page)).send("Runtime.getHeapUsage")).totalSize / 1e6,
-]);
+report("heap after 50 pages, MB", [(await browser.send("Runtime.getHeapUsage")).totalSize / 1e6]);
 await page.goto(`http://${node.http}/#/topics/large?filter=refunded`);
 await page.getByRole("button", { name: "Cancel" }).click();
 await page.getByRole("button", { name: "Go on" }).click();
 await page.getByText(/\(1(\.\d+)? GB\) · [\d,]+ to go/).waitFor();
 await page.getByRole("button", { name: "Go on" }).click();
 await page.getByText("5,000,000 searched").waitFor();
+
+// A page that is left open: its pauses are taken out.
+await page.evaluate(() => {
+  const later = globalThis.setTimeout;
+  globalThis.setTimeout = (work, ms) => later(work, ms < 1000 ? ms : 0);
+});
+const producer = background(kcat("load"), "kcat");
+const trickle = setInterval(() => producer.stdin.write(`${order(1)}\n`), 10);
+async function heapAfter(refreshes) {
+  await times(refreshes, () => page.waitForResponse(/search|overview/));
+  await page.requestGC();
+  return (await browser.send("Runtime.getHeapUsage")).usedSize / 1e6;
+}
+for (const path of ["topics/load?from=live", ""]) {
+  await page.goto(`http://${node.http}/#/${path}`);
+  report(`heap of /${path} after each 300 refreshes, MB`, await times(3, () => heapAfter(300)));
+}
+clearInterval(trickle);
+producer.stdin.end();
 await page.context().browser().close();
 for (const filter of ["refunded", "value.status=refunded", "value.total>900", "/refund(ed)?/", "/[0-9]{9}/"])
   report(`scan for ${filter}, MB/s`, await times(3, () => scan(filter, 1200)));
@@ -103,9 +121,9 @@ const scans = [];
 report(
   "a producer's throughput during a scan, of that without",
   await times(
-    9,
+    15,
     async () =>
-      (await rate(async () => scans.push(await scan("refunded", 2500)))) / (await rate(() => setTimeout(2500))),
+      (await rate(async () => scans.push(await scan("refunded", 3000, 3000)))) / (await rate(() => setTimeout(3000))),
   ),
 );
 report("the scan meanwhile, MB/s", scans);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides how long scans pause: not at all, unless producers keep this node and its machine busy. Then all scans
 /// together get a small share of the machine. Times are monotonic. Any thread.
 final class Pace {
-    private static final double SHARE_WHEN_BUSY = 0.01;
+    private static final double SHARE_WHEN_BUSY = 0.03;
     private static final double BUSY_BYTES_PER_SECOND = 1 << 20;
 
     /// Of all processors, without the scans.

@@ -3,6 +3,8 @@ import { passes, pathOf, request, rest, useNews } from "./api.js";
 import { useEffect, useRef, useState } from "./view.js";
 
 const STEP_MS = 700;
+// A search that the node slows would use a short step up for its beginning.
+const SLOWED_STEP_MS = 3000;
 const BUDGET_BYTES = 1e9;
 const BUDGET_MS = 30000;
 const RETRIES = 3;
@@ -38,6 +40,7 @@ async function fill(ask, limit, first, show) {
     const page = await patiently(ask, {
       limit: limit - found.records.length,
       maxBytes: endBytes - found.scannedBytes,
+      ...(found.slowed && { maxMs: SLOWED_STEP_MS }),
       ...(found.cursor && { cursor: found.cursor }),
     });
     found = joined(found, page, [...found.records, ...page.records]);

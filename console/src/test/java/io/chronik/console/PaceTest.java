@@ -12,7 +12,7 @@ class PaceTest {
     private double ownLoad;
 
     @ParameterizedTest
-    @CsvSource({"0, 0.9, 1, 1", "50e6, 0.1, 1, 1", "200e6, 0.8, 0.015, 0.025"})
+    @CsvSource({"0, 0.9, 1, 1", "50e6, 0.1, 1, 1", "200e6, 0.8, 0.05, 0.07"})
     void aScanYieldsOnlyToProducersThatNeedTheMachine(
             double bytesPerSecond, double othersLoad, double least, double most) {
         Pace pace = new Pace(
