@@ -5,20 +5,13 @@ import java.util.List;
 
 /// Small appends go to the [CommitJournal], everything else is made durable in the logs' files.
 final class JournaledSyncRound implements SyncRound {
-    /// Rounds of more bytes take no longer in the files, unless they are of many logs.
-    static final int SMALL_ROUND_BYTES = 256 << 10;
-
-    static final int SMALL_BYTES_PER_LOG = 50 << 10;
-
     /// So many rounds that the journal would be for make it worth making.
     static final int ROUNDS_BEFORE = 256;
 
     private final CommitJournal journal;
     private final SyncRound files;
+    private final JournalChoice choice = new JournalChoice();
     private int wanted;
-
-    /// So much had gathered meanwhile that the next round may be twice as large and still be small.
-    private boolean lastWasLarge;
 
     JournaledSyncRound(CommitJournal journal, SyncRound files) {
         this.journal = journal;
@@ -33,10 +26,12 @@ final class JournaledSyncRound implements SyncRound {
 
     private boolean isForJournal(List<SyncTask> tasks) {
         long bytes = 0;
-        for (SyncTask task : tasks) bytes += task.bytes();
-        long small = Math.max(SMALL_ROUND_BYTES, (long) tasks.size() * SMALL_BYTES_PER_LOG);
-        lastWasLarge = bytes > (lastWasLarge ? 2 * small : small);
-        if (lastWasLarge) return false;
+        boolean direct = true;
+        for (SyncTask task : tasks) {
+            bytes += task.bytes();
+            direct = direct && task.isDirect();
+        }
+        if (!choice.isSmall(tasks.size(), bytes, direct)) return false;
         wanted = Math.min(wanted + 1, ROUNDS_BEFORE);
         return wanted == ROUNDS_BEFORE && journal.isReady();
     }

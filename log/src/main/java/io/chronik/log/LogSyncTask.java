@@ -24,6 +24,11 @@ record LogSyncTask(
     }
 
     @Override
+    public boolean isDirect() {
+        return !segments.isEmpty() && segments.getLast().file().isWrittenDirectly();
+    }
+
+    @Override
     public void sync() throws IOException {
         checkNoFailure();
         try {

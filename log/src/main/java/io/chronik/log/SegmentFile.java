@@ -3,6 +3,7 @@ package io.chronik.log;
 import io.chronik.base.Invariant;
 import io.chronik.log.Disk.DiskFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -34,6 +35,8 @@ final class SegmentFile {
     private volatile @Nullable DirectTail tail;
     /// Where its newest batches begin.
     private volatile @Nullable RecentBatches recent;
+
+    private volatile @Nullable UnsyncedBytes unsynced;
 
     SegmentFile(OpenFiles openFiles, Path path) {
         this.openFiles = openFiles;
@@ -139,6 +142,37 @@ final class SegmentFile {
         release();
     }
 
+    /// Whether its newest bytes go to the disk past the page cache.
+    boolean isWrittenDirectly() {
+        DirectTail held = tail;
+        return held != null && held.holds();
+    }
+
+    /// `bytes` were written at `position`. For the log's owner.
+    void onWritten(ByteBuffer bytes, int position) {
+        unsynced = tail == null ? UnsyncedBytes.append(unsynced, bytes, position) : null;
+    }
+
+    /// For the log's owner.
+    void onDurable(int position) {
+        UnsyncedBytes before = unsynced;
+        if (before != null) unsynced = before.behind(position);
+    }
+
+    /// Puts [from, to), which is not durable yet, into `target`.
+    void readUnsynced(int from, int to, ByteBuffer target) throws IOException {
+        UnsyncedBytes kept = unsynced;
+        if (kept != null && kept.copy(from, to, target)) return;
+        DiskFile open = acquire();
+        try {
+            int count = open.read(target.slice(target.position(), to - from), from);
+            if (count < to - from) throw new IOException(path + " is shorter than its log");
+            target.position(target.position() + count);
+        } finally {
+            release();
+        }
+    }
+
     /// A batch was written at `position`. For the log's owner, who has acquired the file: it is not closed meanwhile.
     void addRecent(int relativeOffset, int position) {
         recent = RecentBatches.append(recent, relativeOffset, position);
@@ -152,6 +186,7 @@ final class SegmentFile {
     /// No more batches are written, or the newest were cut off. For the log's owner.
     void forgetRecent() {
         recent = null;
+        unsynced = null;
     }
 
     /// Closes the file as soon as nobody uses it. It may be opened again unless it has been deleted.

@@ -13,6 +13,9 @@ public interface SyncTask {
 
     long bytes();
 
+    /// Whether its bytes go to its file past the page cache.
+    boolean isDirect();
+
     void sync() throws IOException;
 
     /// Writes what is still missing on the file system. Throws when an earlier sync failed.

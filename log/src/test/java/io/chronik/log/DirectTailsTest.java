@@ -33,6 +33,17 @@ class DirectTailsTest {
     }
 
     @Test
+    void aRoundKnowsWhichWayALogTakes() throws IOException {
+        append(log, 10);
+        assertThat(log.syncTask().isDirect()).isFalse();
+
+        appendAndSync(log, LIMITS.busyBytes());
+        append(log, 10);
+
+        assertThat(log.syncTask().isDirect()).isTrue();
+    }
+
+    @Test
     void aSlowLogStaysInThePageCache() throws IOException {
         for (int i = 0; i < 10; i++) {
             nowMs += 600;

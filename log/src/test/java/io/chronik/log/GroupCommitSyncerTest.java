@@ -64,6 +64,11 @@ class GroupCommitSyncerTest {
         }
 
         @Override
+        public boolean isDirect() {
+            return false;
+        }
+
+        @Override
         public void beforeFileSystemSync() {}
 
         @Override
