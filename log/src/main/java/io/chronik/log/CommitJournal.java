@@ -230,7 +230,7 @@ final class CommitJournal implements AutoCloseable {
         if (earlier != null) throw new IOException("an earlier sync of this directory failed", earlier);
         JournalRound.begin(buffer, session, nextSequence, neededFrom(), parts.size());
         for (JournalPart part : parts) JournalRound.add(buffer, part);
-        for (JournalPart part : parts) read(part);
+        for (JournalPart part : parts) part.segment().file().readUnsynced(part.from(), part.to(), buffer);
         JournalRound.finish(buffer);
         writeBuffer();
         for (JournalPart part : parts) {
@@ -242,18 +242,6 @@ final class CommitJournal implements AutoCloseable {
     private long neededFrom() {
         JournalHalf earlier = halves[1 - active];
         return earlier.unsynced.isEmpty() ? halves[active].neededFrom : earlier.neededFrom;
-    }
-
-    private void read(JournalPart part) throws IOException {
-        DiskFile open = part.segment().file().acquire();
-        try {
-            int limit = buffer.position() + part.bytes();
-            int count = open.read(buffer.limit(limit), part.from());
-            buffer.limit(buffer.capacity());
-            if (count < part.bytes()) throw new IOException(open.path() + " is shorter than its log");
-        } finally {
-            part.segment().file().release();
-        }
     }
 
     private void writeBuffer() throws IOException {

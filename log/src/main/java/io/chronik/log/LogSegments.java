@@ -123,6 +123,7 @@ final class LogSegments {
         DiskFile file = last.file().acquire();
         try {
             file.write(batches.duplicate(), last.sizeBytes());
+            last.file().onWritten(batches, last.sizeBytes());
         } catch (IOException e) {
             failedAppends.onWriteFailed(last, e);
             throw e;
@@ -185,6 +186,8 @@ final class LogSegments {
     /// What was synced need neither be open nor, when nobody reads it, in memory.
     void onSynced(LogSyncTask done, LogSettings settings, long nowMs) {
         unsynced.onSynced(done.endOffset());
+        if (!done.segments().isEmpty())
+            done.segments().getLast().file().onDurable(done.end().position());
         caching.onSynced(done, settings, nowMs);
     }
 

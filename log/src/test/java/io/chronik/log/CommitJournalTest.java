@@ -84,6 +84,39 @@ class CommitJournalTest {
         assertThat(values).containsExactly("0=first", "1=second", "2=third");
     }
 
+    @Test
+    void smallAppendsAreJournaledWithoutBeingReadBack() throws IOException {
+        // Given: one of them comes while the round before is under way.
+        SegmentedLog log = open.getFirst();
+        assertThat(logs.services().journal().isReady()).isTrue();
+        disk.faults((operation, _) -> {
+            if (operation == SimulatedDisk.Operation.READ) throw new IOException("not to be read");
+        });
+        append(log, "second");
+        SyncTask task = log.syncTask();
+        append(log, "third");
+        assertThat(logs.services().journal().sync(List.of(task))).isEmpty();
+        log.onSynced(task);
+        append(log, "fourth");
+
+        // When
+        journal(log);
+
+        // Then
+        disk.faults(SimulatedDisk.Faults.NONE);
+        assertThat(valuesAfterPowerCut(0)).containsExactly("0=first", "1=second", "2=third", "3=fourth");
+    }
+
+    @Test
+    void whatIsTooMuchToKeepIsReadBack() throws IOException {
+        String large = "x".repeat(UnsyncedBytes.MAX_BYTES);
+        for (String value : List.of("before", large, "after")) append(open.getFirst(), value);
+
+        journal(open.getFirst());
+
+        assertThat(valuesAfterPowerCut(0)).containsExactly("0=first", "1=before", "2=" + large, "3=after");
+    }
+
     private void changeHalves() {
         List<Runnable> due = List.copyOf(whenOld);
         whenOld.clear();

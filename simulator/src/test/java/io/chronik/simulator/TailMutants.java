@@ -2,7 +2,7 @@ package io.chronik.simulator;
 
 import java.util.List;
 
-/// Faults in writing past the page cache, which the crash simulation of `log` has to find.
+/// Faults in writing past the page cache and from copies in memory, which the crash simulation of `log` has to find.
 final class TailMutants {
     private TailMutants() {}
 
@@ -29,7 +29,17 @@ final class TailMutants {
                     "a segment is completed with its tail",
                     "LogSegments",
                     "void roll() {\n        endTail();",
-                    "void roll() {"));
+                    "void roll() {"),
+            log(
+                    "the journal gets the beginning of a copy",
+                    "UnsyncedBytes",
+                    "target.put(bytes, from - position,",
+                    "target.put(bytes, 0,"),
+            log(
+                    "a copy keeps what is durable instead of the rest",
+                    "UnsyncedBytes",
+                    "durableTo - position, bytes.length)",
+                    "0, end() - durableTo)"));
 
     private static Mutant log(String name, String type, String original, String changed) {
         return new Mutant(name, "log", type + ".java", original, changed, List.of());
