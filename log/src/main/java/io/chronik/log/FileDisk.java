@@ -156,7 +156,7 @@ public final class FileDisk implements Disk {
         LinuxCalls calls = LinuxCalls.here().get();
         int descriptor = calls.open(path);
         try {
-            calls.dropCached(descriptor, from, to, path);
+            calls.dropCached(descriptor, from, to);
         } finally {
             calls.close(descriptor, path);
         }

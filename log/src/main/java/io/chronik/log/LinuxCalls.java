@@ -1,7 +1,6 @@
 package io.chronik.log;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -11,12 +10,16 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.StructLayout;
 import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.VarHandle;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,16 +44,20 @@ final class LinuxCalls {
     private static final Charset TEXT =
             Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
 
-    private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
-    private static final VarHandle ERRNO_VALUE =
-            Linker.Option.captureStateLayout().varHandle(MemoryLayout.PathElement.groupElement("errno"));
+    /// The functions of the library.
+    private enum Function {
+        SYNCFS,
+        FDATASYNC,
+        POSIX_FADVISE,
+        OPEN,
+        CLOSE,
+        STRERROR,
+        ALIGNED_ALLOC,
+        FREE,
+        SYSCALL
+    }
 
-    private final MethodHandle syncfs;
-    private final MethodHandle fdatasync;
-    private final MethodHandle fadvise;
-    private final MethodHandle close;
-    private final MethodHandle open;
-    private final MethodHandle strerror;
+    private final Map<Function, MemorySegment> addresses = new EnumMap<>(Function.class);
 
     /// Empty where the platform does not have them or does not let us: not Linux, or forbidden by a sandbox.
     static Optional<LinuxCalls> here() {
@@ -77,86 +84,66 @@ final class LinuxCalls {
         }
     }
 
-    /// For a node that is busy, and linked when it is: no start waits for it.
-    private static final class Later {
-        static final MethodHandle SYSCALL = link(
-                "syscall",
-                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
-                ERRNO,
-                Linker.Option.firstVariadicArg(1));
-        static final MethodHandle ALLOCATE =
-                link("aligned_alloc", FunctionDescriptor.of(ADDRESS, JAVA_LONG, JAVA_LONG));
-        static final MethodHandle FREE = link("free", FunctionDescriptor.ofVoid(ADDRESS));
+    /// Linking takes its time for each signature, so all functions are called by the same: on 64 bits their numbers and
+    /// pointers travel in the same registers, and those that a function does not take do no harm.
+    private static final class AnyFunction {
+        @SuppressWarnings("restricted") // See above.
+        static final MethodHandle CALL = Linker.nativeLinker()
+                .downcallHandle(
+                        FunctionDescriptor.of(
+                                JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+                        Linker.Option.captureCallState("errno"),
+                        Linker.Option.firstVariadicArg(1));
 
-        @SuppressWarnings("restricted") // As the others.
-        private static MethodHandle link(String name, FunctionDescriptor signature, Linker.Option... options) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, options);
-        }
+        /// Where `errno` is after a call.
+        static final StructLayout STATE = Linker.Option.captureStateLayout();
+
+        static final long ERRNO_AT = STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
     }
 
     private static final class Linked {
         static final Optional<LinuxCalls> CALLS = link();
 
         private static Optional<LinuxCalls> link() {
-            if (!System.getProperty("os.name", "").equals("Linux")) return Optional.empty();
+            if (!System.getProperty("os.name", "").equals("Linux") || ADDRESS.byteSize() != Long.BYTES)
+                return Optional.empty();
             try {
                 return Optional.of(new LinuxCalls());
             } catch (RuntimeException | LinkageError forbidden) {
                 LOG.atWarn()
-                        .addKeyValue("cause", forbidden.getMessage())
+                        .addKeyValue(
+                                "cause",
+                                Objects.requireNonNullElse(forbidden.getCause(), forbidden)
+                                        .getMessage())
                         .log("no syncfs here: files are synced one by one");
                 return Optional.empty();
             }
         }
     }
 
-    @SuppressWarnings("restricted") // Calls whose signatures are stable since decades.
     private LinuxCalls() {
-        Linker linker = Linker.nativeLinker();
-        SymbolLookup symbols = linker.defaultLookup();
-        FunctionDescriptor ofDescriptor = FunctionDescriptor.of(JAVA_INT, JAVA_INT);
-        syncfs = linker.downcallHandle(symbols.findOrThrow("syncfs"), ofDescriptor, ERRNO);
-        fdatasync = linker.downcallHandle(symbols.findOrThrow("fdatasync"), ofDescriptor, ERRNO);
-        close = linker.downcallHandle(symbols.findOrThrow("close"), ofDescriptor, ERRNO);
-        fadvise = linker.downcallHandle(
-                symbols.findOrThrow("posix_fadvise"),
-                FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT));
-        open = linker.downcallHandle(
-                symbols.findOrThrow("open"),
-                FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT),
-                ERRNO,
-                Linker.Option.firstVariadicArg(2));
-        strerror = linker.downcallHandle(
-                symbols.findOrThrow("strerror"),
-                FunctionDescriptor.of(
-                        ADDRESS.withTargetLayout(MemoryLayout.sequenceLayout(MAX_TEXT_BYTES, JAVA_BYTE)), JAVA_INT));
+        SymbolLookup symbols = Linker.nativeLinker().defaultLookup();
+        for (Function each : Function.values())
+            addresses.put(each, symbols.findOrThrow(each.name().toLowerCase(Locale.ROOT)));
+        // Does nothing: who may not call at all learns it here.
+        var _ = invoke(Function.FREE, 0, 0, 0, 0);
     }
 
     /// What the C library says for an errno, in the language of the process: as Java puts it into its exceptions.
+    @SuppressWarnings("restricted") // It ends before.
     String errorText(int number) {
-        return ((MemorySegment) invoke(strerror, number)).getString(0, TEXT);
+        long text = invoke(Function.STRERROR, number, 0, 0, 0);
+        return MemorySegment.ofAddress(text).reinterpret(MAX_TEXT_BYTES).getString(0, TEXT);
     }
 
     /// Memory that takes none before it is touched, unlike Java's. It is freed when nothing refers to it.
     @SuppressWarnings("restricted") // It has that size.
     MemorySegment allocate(long bytes, long alignment) throws IOException {
-        MemorySegment memory = (MemorySegment) invoke(Later.ALLOCATE, alignment, bytes);
-        if (memory.address() == 0) throw new IOException("no memory for " + bytes + " bytes");
-        return memory.reinterpret(bytes, Arena.ofAuto(), unused -> {
-            var _ = invoke(Later.FREE, unused);
+        long address = invoke(Function.ALIGNED_ALLOC, alignment, bytes, 0, 0);
+        if (address == 0) throw new IOException("no memory for " + bytes + " bytes");
+        return MemorySegment.ofAddress(address).reinterpret(bytes, Arena.ofAuto(), _ -> {
+            var _ = invoke(Function.FREE, address, 0, 0, 0);
         });
-    }
-
-    /// For what is rare, and has no errno.
-    private static Object invoke(MethodHandle function, Object... arguments) {
-        try {
-            return function.invokeWithArguments(arguments);
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /// To read, a file or a directory.
@@ -178,58 +165,71 @@ final class LinuxCalls {
     }
 
     private int open(Path path, int flags) throws IOException {
-        return call("open", path, state -> {
-            try (Arena arena = Arena.ofConfined()) {
-                return (int) open.invokeExact(state, arena.allocateFrom(path.toString(), TEXT), flags);
-            }
-        });
+        try (Arena arena = Arena.ofConfined()) {
+            long name = arena.allocateFrom(path.toString(), TEXT).address();
+            return call(Function.OPEN, Function.OPEN, path, name, flags, 0, 0, 0);
+        }
     }
 
     void syncFileSystem(int descriptor, Path path) throws IOException {
-        var _ = call("syncfs", path, state -> (int) syncfs.invokeExact(state, descriptor));
+        call(Function.SYNCFS, descriptor, path);
     }
 
     void syncData(int descriptor, Path path) throws IOException {
-        var _ = call("fdatasync", path, state -> (int) fdatasync.invokeExact(state, descriptor));
+        call(Function.FDATASYNC, descriptor, path);
     }
 
     void close(int descriptor, Path path) throws IOException {
-        var _ = call("close", path, state -> (int) close.invokeExact(state, descriptor));
+        call(Function.CLOSE, descriptor, path);
     }
 
     /// Tells the kernel that nobody needs [from, to) of the file in memory. Pages that are not on disk yet stay. Some
     /// file systems and sandboxes refuse, and nothing depends on the answer.
-    void dropCached(int descriptor, long from, long to, Path path) throws IOException {
-        var _ = call("posix_fadvise", path, state ->
-                (int) fadvise.invokeExact(descriptor, from, to - from, POSIX_FADV_DONTNEED));
-    }
-
-    private interface Call {
-        int run(MemorySegment state) throws Throwable;
+    void dropCached(int descriptor, long from, long to) {
+        var _ = invoke(Function.POSIX_FADVISE, descriptor, from, to - from, POSIX_FADV_DONTNEED);
     }
 
     /// A fifth argument is 0. `path` is what it is about.
     int call(Numbered which, Path path, long first, long second, long third, long fourth) throws IOException {
-        long number = ofProcessor(which.onX86, which.onArm);
-        return call(which.name(), path, state ->
-                (int) (long) Later.SYSCALL.invokeExact(state, number, first, second, third, fourth, 0L));
+        return call(Function.SYSCALL, which, path, ofProcessor(which.onX86, which.onArm), first, second, third, fourth);
     }
 
-    private static int call(String name, Path path, Call call) throws IOException {
+    private void call(Function function, int descriptor, Path path) throws IOException {
+        var _ = call(function, function, path, descriptor, 0, 0, 0, 0);
+    }
+
+    /// Of a function that returns an `int`, and less than 0 when it has failed. `name` and `path` say what has.
+    private int call(Function function, Enum<?> name, Path path, long a, long b, long c, long d, long e)
+            throws IOException {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
+            MemorySegment state = arena.allocate(AnyFunction.STATE);
             while (true) {
-                int result = call.run(state);
+                int result = (int) invoke(function, state, a, b, c, d, e);
                 if (result >= 0) return result;
-                int error = (int) ERRNO_VALUE.get(state, 0L);
+                int error = state.get(JAVA_INT, AnyFunction.ERRNO_AT);
                 // A signal came before it has begun; but a descriptor is closed all the same.
-                if (error != EINTR) throw new IOException(name + " of " + path + " failed: errno " + error);
-                if (name.equals("close")) return 0;
+                if (error != EINTR)
+                    throw new IOException(
+                            name.name().toLowerCase(Locale.ROOT) + " of " + path + " failed: errno " + error);
+                if (function == Function.CLOSE) return 0;
             }
-        } catch (IOException | RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
+        }
+    }
+
+    /// Of a function that has no errno.
+    private long invoke(Function function, long a, long b, long c, long d) {
+        try (Arena arena = Arena.ofConfined()) {
+            return invoke(function, arena.allocate(AnyFunction.STATE), a, b, c, d, 0);
+        }
+    }
+
+    private long invoke(Function function, MemorySegment state, long a, long b, long c, long d, long e) {
+        try {
+            return (long) AnyFunction.CALL.invokeExact(addresses.get(function), state, a, b, c, d, e, 0L);
+        } catch (RuntimeException | Error thrown) {
+            throw thrown;
+        } catch (Throwable thrown) {
+            throw new IllegalStateException(thrown);
         }
     }
 }
