@@ -31,48 +31,41 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
-import picocli.CommandLine.Spec;
 
 /// The `chronik` command. Exit codes: 0 done, 1 failed, 2 the command line makes no sense.
-@Command(
-        name = "chronik",
-        description = "A durable event log that Kafka clients use.",
-        synopsisSubcommandLabel = "COMMAND",
-        footer = {
-            "",
-            "Examples:",
-            "  chronik start                                start a node on 127.0.0.1:9092",
-            "  echo hello | chronik produce greetings       produce a record",
-            "  chronik consume greetings -e                 print the topic",
-            "",
-            "Each command has its own --help. CHRONIK_BOOTSTRAP names the cluster for all of them.",
-        })
+///
+/// It has no annotations, so that a node starts without any: see [StartCommand].
 public final class Chronik implements Callable<Integer> {
     private static final String HELP = "help";
     private static final int WIDEST_HELP = 100;
     /// picocli takes no less.
     private static final int NARROWEST_HELP = 55;
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    private CommandSpec spec;
+    private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
 
-    @Mixin
-    @SuppressWarnings("unused") // read by picocli
-    private final HelpOption help = new HelpOption();
-
-    @Option(
-            names = {"-V", "--version"},
-            versionHelp = true,
-            description = "Show the version.")
-    @SuppressWarnings("unused") // read by picocli
-    private boolean version;
+    private Chronik() {
+        spec.name("chronik")
+                .addOption(HelpOption.spec())
+                .addOption(OptionSpec.builder("-V", "--version")
+                        .versionHelp(true)
+                        .description("Show the version.")
+                        .build())
+                .usageMessage()
+                .description("A durable event log that Kafka clients use.")
+                .synopsisSubcommandLabel("COMMAND")
+                .footer(
+                        "",
+                        "Examples:",
+                        "  chronik start                                start a node on 127.0.0.1:9092",
+                        "  echo hello | chronik produce greetings       produce a record",
+                        "  chronik consume greetings -e                 print the topic",
+                        "",
+                        "Each command has its own --help. CHRONIK_BOOTSTRAP names the cluster for all of them.");
+    }
 
     public static void main(String[] args) {
         prepare(args);
@@ -104,7 +97,7 @@ public final class Chronik implements Callable<Integer> {
     /// named is made, and all of them when none is.
     public static CommandLine commandLine(String... args) {
         Map<String, Supplier<Object>> commands = commands();
-        CommandLine line = new CommandLine(new Chronik());
+        CommandLine line = new CommandLine(new Chronik().spec);
         List<String> named =
                 Arrays.stream(args).filter(arg -> !arg.startsWith("-")).limit(1).toList();
         boolean one = !named.isEmpty() && !named.contains(HELP) && commands.containsKey(named.getFirst());
@@ -127,7 +120,7 @@ public final class Chronik implements Callable<Integer> {
 
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("start", StartCommand::new);
+        commands.put("start", () -> new StartCommand().spec());
         commands.put("topic", TopicCommand::new);
         commands.put("produce", ProduceCommand::new);
         commands.put("consume", ConsumeCommand::new);

@@ -2,6 +2,7 @@ package io.chronik.cli;
 
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
+import java.math.BigDecimal;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 import javax.management.MBeanServer;
@@ -14,7 +15,11 @@ final class QuickStart {
 
     static void ofNode() {
         withoutGroovy();
-        meanwhile(() -> {});
+        meanwhile(() -> {
+            var _ = DecimalFormatSymbols.getInstance(Locale.ENGLISH);
+            // It works out tables first, and no metadata is read without it.
+            var _ = BigDecimal.valueOf(0);
+        });
     }
 
     static void ofCommand() {

@@ -1,14 +1,27 @@
 package io.chronik.cli.output;
 
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /// The `--help` of every command.
 public final class HelpOption {
+    private static final String SHORT = "-h";
+    private static final String LONG = "--help";
+    private static final String DESCRIPTION = "Show this help.";
+
     @Option(
-            names = {"-h", "--help"},
+            names = {SHORT, LONG},
             usageHelp = true,
-            description = "Show this help.")
+            description = DESCRIPTION)
     private boolean requested;
+
+    /// The same for a command that has no annotations.
+    public static OptionSpec spec() {
+        return OptionSpec.builder(SHORT, LONG)
+                .usageHelp(true)
+                .description(DESCRIPTION)
+                .build();
+    }
 
     public boolean isRequested() {
         return requested;

@@ -148,7 +148,7 @@ class StartCommandTest {
 
     private StartCommand command(String... args) {
         StartCommand command = new StartCommand();
-        new CommandLine(command)
+        new CommandLine(command.spec())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setErr(new PrintWriter(err))
                 .parseArgs(args);
