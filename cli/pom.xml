@@ -95,8 +95,12 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>exec "$(../chronik --java-home)/bin/java" -cp "$0" io.chronik.cli.RenewedClasses picocli.CommandLine "$1"</argument>
+                <argument>exec "$(../chronik --java-home)/bin/java" -cp "$0" io.chronik.cli.RenewedClasses "$@"</argument>
                 <classpath/>
+                <argument>picocli.CommandLine</argument>
+                <argument>org.bouncycastle.asn1.ASN1Object</argument>
+                <argument>org.bouncycastle.asn1.cms.ContentInfo</argument>
+                <argument>org.bouncycastle.pkcs.PKCS10CertificationRequest</argument>
                 <argument>${renewed.directory}</argument>
               </arguments>
             </configuration>

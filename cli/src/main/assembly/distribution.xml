@@ -8,7 +8,7 @@
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
       <useProjectArtifact>true</useProjectArtifact>
-      <excludes><exclude>info.picocli:picocli</exclude></excludes>
+      <excludes><exclude>info.picocli:picocli</exclude><exclude>org.bouncycastle:*</exclude></excludes>
     </dependencySet>
   </dependencySets>
   <fileSets>

@@ -18,15 +18,17 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// A program of its own that the build of the distribution runs on a library whose class files are older than Java 6:
-/// the JVM can neither archive them nor check them quickly (ADR 0013). What the classes do stays as it is.
+/// A program of its own that the build of the distribution runs on libraries that would make every start longer (ADR
+/// 0013). Class files that are older than Java 6 the JVM can neither archive nor check quickly; of a signed jar it
+/// reads a digest for each class as soon as anything is looked for. What the classes do stays as it is.
 ///
-/// `RenewedClasses CLASS DIRECTORY` writes the jar that has the class into the directory, by the same name.
+/// `RenewedClasses CLASS... DIRECTORY` writes the jar that has each class into the directory, by the same name.
 final class RenewedClasses {
     /// The first format whose methods say what is on the stack where.
     private static final int FIRST_WITH_FRAMES = ClassFile.JAVA_6_VERSION;
@@ -35,6 +37,8 @@ final class RenewedClasses {
     private static final int RENEWED = ClassFile.JAVA_8_VERSION;
 
     private static final Attributes.Name NOTICE = new Attributes.Name("Changed-By-Chronik");
+
+    private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]*\\.(SF|RSA|DSA|EC)");
 
     private final Map<String, byte[]> entries;
     private final ClassFile classFile;
@@ -48,18 +52,21 @@ final class RenewedClasses {
     }
 
     public static void main(String[] args) throws IOException, ReflectiveOperationException {
-        Class<?> member = Class.forName(args[0], false, RenewedClasses.class.getClassLoader());
-        URL location = member.getProtectionDomain().getCodeSource().getLocation();
-        Path jar = Path.of(URI.create(location.toString()));
-        Path directory = Files.createDirectories(Path.of(args[1]));
-        renew(jar, directory.resolve(jar.getFileName()));
+        Path directory = Files.createDirectories(Path.of(args[args.length - 1]));
+        for (int i = 0; i < args.length - 1; i++) {
+            Class<?> member = Class.forName(args[i], false, RenewedClasses.class.getClassLoader());
+            URL location = member.getProtectionDomain().getCodeSource().getLocation();
+            Path jar = Path.of(URI.create(location.toString()));
+            renew(jar, directory.resolve(jar.getFileName()));
+        }
     }
 
     static void renew(Path jar, Path renewed) throws IOException {
         Map<String, byte[]> entries = new LinkedHashMap<>();
         try (var in = new ZipInputStream(Files.newInputStream(jar))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                if (!entry.isDirectory()) entries.put(entry.getName(), in.readAllBytes());
+                if (!entry.isDirectory() && !SIGNATURE.matcher(entry.getName()).matches())
+                    entries.put(entry.getName(), in.readAllBytes());
             }
         }
         new RenewedClasses(entries).write(renewed);
@@ -83,7 +90,12 @@ final class RenewedClasses {
     /// The Apache licence asks for it.
     private static Manifest withNotice(byte[] bytes) throws IOException {
         Manifest manifest = new Manifest(new ByteArrayInputStream(bytes));
-        manifest.getMainAttributes().put(NOTICE, "class files in the format of Java 8, otherwise as they were");
+        manifest.getMainAttributes()
+                .put(NOTICE, "class files in the format of Java 8 or later, no signature, otherwise as it was");
+        manifest.getEntries()
+                .values()
+                .removeIf(section -> section.keySet().stream()
+                        .allMatch(name -> name.toString().endsWith("-Digest")));
         return manifest;
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import org.bouncycastle.asn1.ASN1Object;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,31 @@ class RenewedClassesTest {
             }
             assertThat(after.getManifest().getMainAttributes().getValue("Changed-By-Chronik"))
                     .isNotNull();
+        }
+    }
+
+    @Test
+    void aSignedLibraryLosesItsSignatureAndKeepsWhatItsManifestSays() throws IOException, ReflectiveOperationException {
+        // Given
+        URL library = ASN1Object.class.getProtectionDomain().getCodeSource().getLocation();
+        Path signed = Path.of(URI.create(library.toString()));
+
+        // When
+        RenewedClasses.main(new String[] {ASN1Object.class.getName(), directory.toString()});
+
+        // Then
+        try (JarFile before = new JarFile(signed.toFile());
+                JarFile after =
+                        new JarFile(directory.resolve(signed.getFileName()).toFile())) {
+            assertThat(before.getManifest().getEntries()).isNotEmpty();
+            assertThat(after.getManifest().getEntries()).isEmpty();
+            assertThat(after.getManifest().getMainAttributes())
+                    .containsAllEntriesOf(before.getManifest().getMainAttributes());
+            assertThat(before.stream()
+                            .filter(entry -> !entry.isDirectory() && after.getEntry(entry.getName()) == null)
+                            .map(JarEntry::getName))
+                    .isNotEmpty()
+                    .allMatch(name -> name.matches("META-INF/\\w+\\.(SF|DSA|RSA)"));
         }
     }
 
