@@ -41,6 +41,9 @@ classpath=target/test-classes:$(cat target/test.classpath)
 for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/classes*.aot; do
   [ ! -f "$archive" ] || opts+=("-Dit.archive=$archive" "-Dit.classpath=$(echo "${archive%/*}"/chronik-cli-*.jar)")
 done
+for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/sentinel*.aot; do
+  [ ! -f "$archive" ] || opts+=("-Dit.sentinel.archive=$archive")
+done
 log=target/it.log reports=target/it-reports
 
 # Adds the console launcher's count of tests that were `$1`.

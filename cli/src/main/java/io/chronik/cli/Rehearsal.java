@@ -24,9 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A program of its own that the launcher runs once per build and JVM: a node by itself, then a cluster of three that
-/// loses one, on free ports, and each command against them, so that the JVM can archive the classes that a start and a
-/// fail-over need (`-XX:AOTCacheOutput`). Leaves nothing behind.
+/// A program of its own that the launcher runs once per build and JVM, so that the JVM can archive the classes that a
+/// start, a recovery and a fail-over need (`-XX:AOTCacheOutput`): a node by itself, which starts again as if it had
+/// been killed, then a cluster of three that loses one and gets it back, on free ports, and each command against them.
+/// Leaves nothing behind.
 final class Rehearsal {
     private static final List<String> SETTINGS =
             List.of("num.partitions=1", "offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0");
@@ -64,15 +65,14 @@ final class Rehearsal {
         System.exit(0);
     }
 
-    private Node startAlone() {
-        NodeConfig config = config(
-                new StartFlags(directory.resolve("alone"), ANY_PORT, ANY_PORT, ANY_PORT, null, null, null, null));
+    private Node startAlone(Path data) {
+        NodeConfig config = config(new StartFlags(data, ANY_PORT, ANY_PORT, ANY_PORT, null, null, null, null));
         return Node.start(config, _ -> Runtime.getRuntime().halt(1));
     }
 
     /// Says where the node is, and ends with its input.
     private void serve() throws IOException {
-        try (Node node = startAlone()) {
+        try (Node node = startAlone(directory.resolve("alone"))) {
             System.out.println(SERVING + bootstrap(node));
             while (System.in.read() >= 0) {
                 // Nobody says anything.
@@ -82,9 +82,13 @@ final class Rehearsal {
 
     private void alone() throws IOException {
         RehearsedCommands.command("start", "--help");
-        try (Node node = startAlone()) {
+        Path data = directory.resolve("alone");
+        Path killed = directory.resolve("killed");
+        try (Node node = startAlone(data)) {
             commands.run(bootstrap(node));
+            RehearsedCrash.leave(bootstrap(node), data, killed);
         }
+        startAlone(killed).close();
     }
 
     /// What goes wrong here costs only the classes that are not archived.
@@ -102,8 +106,13 @@ final class Rehearsal {
                     .orTimeout(FORMING_SECONDS, TimeUnit.SECONDS)
                     .join();
             commands.run(bootstrap(nodes.element()));
-            nodes.remove().close();
+            Node lost = nodes.remove();
+            int id = lost.inside().config().nodeId();
+            lost.close();
             commands.runWithoutOne(bootstrap(nodes.element()));
+            inThread(() -> nodes.add(start(id, founders, ports.get(id - 1))))
+                    .orTimeout(FORMING_SECONDS, TimeUnit.SECONDS)
+                    .join();
         } catch (IOException | RuntimeException e) {
             System.err.println("the cluster could not be rehearsed: " + e);
         } finally {

@@ -2,12 +2,14 @@ package io.chronik.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -16,10 +18,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The tar.gz that Maven has built, unpacked somewhere else: its class archive (ADR 0013).
@@ -71,13 +76,17 @@ class DistributionTest {
         }
     }
 
-    /// Starts and stops a node with more JVM flags, on the JVM of this test: it is the one that built the distribution.
+    /// On the JVM of this test: it is the one that built the distribution.
+    private NodeProcess node(String name) {
+        return Nodes.quick(NodeProcess.in(directory.resolve(name)))
+                .launcher(home().resolve("bin").resolve("chronik"))
+                .environment("CHRONIK_JAVA_HOME", System.getProperty("java.home"));
+    }
+
+    /// Starts and stops a node with more JVM flags.
     private Loaded start(String name, String flags) throws IOException {
         Path classes = directory.resolve(name + "-classes");
-        try (NodeProcess node = Nodes.quick(NodeProcess.in(directory.resolve(name)))
-                .launcher(home().resolve("bin").resolve("chronik"))
-                .environment("CHRONIK_JAVA_HOME", System.getProperty("java.home"))
-                .environment("CHRONIK_OPTS", "-Xlog:class+load:file=" + classes + flags)) {
+        try (NodeProcess node = node(name).environment("CHRONIK_OPTS", "-Xlog:class+load:file=" + classes + flags)) {
             node.start();
             node.terminate();
             assertThat(node.logLines()).noneMatch(line -> line.contains("[warning]") || line.contains("[error]"));
@@ -110,6 +119,53 @@ class DistributionTest {
 
         // When the JVM refuses the archive, it says nothing
         start("other", " -XX:-UseCompactObjectHeaders").assertThatNoArchiveIsUsed();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSentinelUsesTheArchiveThatWasShippedForIt() throws IOException {
+        try (NodeProcess first = node("first").start();
+                NodeProcess second = node("second")
+                        .arguments("--node-id", "2", "--join", first.internalAddress())
+                        .start()) {
+            await().atMost(LIMIT)
+                    .until(() -> second.tail().contains("a sentinel watches")
+                            || second.tail().contains("may not end"));
+            assumeFalse(second.tail().contains("may not end"), "sentinels are forbidden here");
+
+            long sentinel = ProcessHandle.of(second.pid())
+                    .orElseThrow()
+                    .children()
+                    .findFirst()
+                    .orElseThrow()
+                    .pid();
+
+            assertThat(Files.readString(Path.of("/proc", Long.toString(sentinel), "maps")))
+                    .contains(lib().toRealPath() + "/sentinel-");
+        }
+    }
+
+    /// The JVM says nothing when it is to inline a method that has another name now.
+    @Test
+    void whatANodeIsToldToInlineExists() throws ClassNotFoundException {
+        String prefix = "-XX:CompileCommand=inline,";
+        try (NodeProcess node = node("first").start()) {
+            List<String[]> named = Stream.of(ProcessHandle.of(node.pid())
+                            .orElseThrow()
+                            .info()
+                            .arguments()
+                            .orElseThrow())
+                    .filter(flag -> flag.startsWith(prefix))
+                    .map(flag -> flag.substring(prefix.length()).split("::", -1))
+                    .toList();
+
+            assertThat(named).isNotEmpty();
+            for (String[] method : named) {
+                assertThat(Class.forName(method[0]).getDeclaredMethods())
+                        .extracting(Method::getName)
+                        .contains(method[1]);
+            }
+        }
     }
 
     /// A JVM loads the whole of an archive when it starts.

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// System properties choose: `it.kafka` names a script `SCRIPT PORT DIR [key=value…]` that runs a real Kafka in the
 /// foreground; `it.chronik` names a `bin/chronik`; without either, `java` runs `it.classpath`, or the class path of
 /// this JVM. `it.archive` is the archive of that class path's classes: a start takes a third as long with it.
+/// `it.sentinel.archive` is the same for the sentinel.
 record Launch(List<String> command, String readyText, boolean isChronik) {
 
     /// Small, quick to start, and dead at once when memory runs out.
@@ -70,6 +71,8 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
             // Not a word when the JVM refuses it: what a node says is read.
             command.addAll(List.of("-XX:AOTCache=" + archive, "-Xlog:cds*=off", "-Xlog:aot*=off"));
         }
+        @Nullable String ofSentinel = System.getProperty("it.sentinel.archive");
+        if (ofSentinel != null) command.add("-Dchronik.sentinel.archive=" + ofSentinel);
         command.addAll(jvmArguments);
         command.addAll(List.of("-cp", productClassPath(), "io.chronik.cli.Chronik"));
         return command;

@@ -12,15 +12,18 @@ import java.util.stream.Collectors;
 final class SentinelLaunch {
     private static final List<String> JVM = List.of(
             "-Xmx16m",
-            "-Xms2m",
+            "-Xms8m",
             "-Xss256k",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:ReservedCodeCacheSize=8m",
             "-XX:-UsePerfData",
             "-XX:+DisableAttachMechanism",
-            "-Xshare:auto",
+            "-XX:CompileThresholdScaling=4",
             "--enable-native-access=ALL-UNNAMED");
+
+    /// Where the launcher has an archive of a sentinel's classes (ADR 0013).
+    private static final String ARCHIVE = "chronik.sentinel.archive";
 
     /// What JVMs take more flags from: meant for the node, such as an agent that binds a port.
     private static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -28,7 +31,9 @@ final class SentinelLaunch {
     private SentinelLaunch() {}
 
     static boolean isPossible() {
-        return System.getProperty("os.name", "").equals("Linux") && Files.isExecutable(java());
+        return System.getProperty("os.name", "").equals("Linux")
+                && System.getProperty("sun.arch.data.model", "64").equals("64")
+                && Files.isExecutable(java());
     }
 
     private static Path java() {
@@ -40,6 +45,10 @@ final class SentinelLaunch {
         String portList = ports.stream().map(String::valueOf).collect(Collectors.joining(","));
         List<String> command = new java.util.ArrayList<>(List.of(java().toString()));
         command.addAll(JVM);
+        String archive = System.getProperty(ARCHIVE);
+        if (archive != null)
+            command.addAll(List.of(
+                    "-XX:AOTCache=" + archive, "-XX:+UseCompactObjectHeaders", "-Xlog:aot*=off", "-Xlog:cds*=off"));
         command.addAll(List.of("-cp", classPath(), Sentinel.class.getName()));
         command.addAll(List.of(Long.toString(pid), Long.toString(limitMs), portList));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
