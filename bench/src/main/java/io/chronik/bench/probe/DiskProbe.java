@@ -21,6 +21,9 @@ import java.util.concurrent.Future;
 /// How long it takes until bytes written to one or many files are durable, by fdatasync and by syncfs, appended and
 /// over blocks that the files have already; and how many bytes per second that makes.
 public final class DiskProbe implements AutoCloseable {
+    /// Key of a syncfs after 32 KiB to each of 1,000 files: what a half of the commit journal leaves them.
+    public static final String THOUSAND_FILES = "syncfs1000Files32Kib";
+
     private static final int[] SIZES_KIB = {1, 4, 16, 64, 256, 1024};
     private static final int[] MANY_FILES = {64, 1000};
     private static final int[] THREADS = {1, 4, 16};
@@ -87,6 +90,15 @@ public final class DiskProbe implements AutoCloseable {
                         new Measurement(syncfs(count), what, count, 4096, rounds(count), false),
                         files -> together.get().sync()));
             }
+            limits.add(run(
+                    new Measurement(
+                            THOUSAND_FILES,
+                            "syncfs, 32 KiB appended to each of 1000",
+                            1000,
+                            32 << 10,
+                            rounds(1000),
+                            false),
+                    files -> together.get().sync()));
             together.get().close();
             for (boolean over : new boolean[] {false, true}) limits.add(runThreeNodes(over));
         }

@@ -37,6 +37,14 @@ public final class LimitsTable {
             overwritten("produce-1024b-16kib-12p", 256),
             bytes("produce-1024b-64kib-12p", 1024),
             bytes("raw-64kib-12-partitions", 1024),
+            new Row(
+                    "active-partitions-1000",
+                    Metric.MIB_PER_SECOND,
+                    "MiB/s",
+                    "each byte twice: in 1024 KiB over blocks of one file, and in 32 KiB appended to each of 1,000",
+                    limits -> 1
+                            / (1 / limit(limits, DiskProbe.overwrite(1024), Limit.MIB_PER_SECOND)
+                                    + 1 / limit(limits, DiskProbe.THOUSAND_FILES, Limit.MIB_PER_SECOND))),
             threeNodes(Cases.CLUSTER_SUSTAINED, false),
             threeNodes(Cases.CLUSTER_SUSTAINED, true),
             new Row(
