@@ -108,6 +108,19 @@ class CommitJournalTest {
     }
 
     @Test
+    void aRoundMayFollowBeforeTheOwnerHasHeardOfTheLast() throws IOException {
+        SegmentedLog log = open.getFirst();
+        assertThat(logs.services().journal().isReady()).isTrue();
+
+        for (String value : List.of("second", "third")) {
+            append(log, value);
+            assertThat(logs.services().journal().sync(List.of(log.syncTask()))).isEmpty();
+        }
+
+        assertThat(valuesAfterPowerCut(0)).containsExactly("0=first", "1=second", "2=third");
+    }
+
+    @Test
     void whatIsTooMuchToKeepIsReadBack() throws IOException {
         String large = "x".repeat(UnsyncedBytes.MAX_BYTES);
         for (String value : List.of("before", large, "after")) append(open.getFirst(), value);

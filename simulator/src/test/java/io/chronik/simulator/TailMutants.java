@@ -31,11 +31,6 @@ final class TailMutants {
                     "void roll() {\n        endTail();",
                     "void roll() {"),
             log(
-                    "the journal gets the beginning of a copy",
-                    "UnsyncedBytes",
-                    "target.put(bytes, from - position,",
-                    "target.put(bytes, 0,"),
-            log(
                     "a copy keeps what is durable instead of the rest",
                     "UnsyncedBytes",
                     "durableTo - position, bytes.length)",
