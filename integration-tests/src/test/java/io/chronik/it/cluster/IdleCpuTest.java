@@ -14,19 +14,21 @@ class IdleCpuTest extends ClusterTestBase {
     /// What idles runs a few times a second, so it takes this long until it is compiled.
     private static final int WARM_UP_SECONDS = 45;
 
-    /// The JIT is held back in tests, so twice the promise of 1.5 %.
-    private static final double LIMIT_PERCENT = 3.0;
+    /// Of what a node's start took, twice the usual. In seconds both depend on the machine and on who else works there;
+    /// the bench has the promise of 1.5 % of a core.
+    private static final double LIMIT = 0.5;
 
     @Test
     void idleNodesUseLittle() {
         cluster.createTopic("idle", 12, 3);
+        Map<Integer, Double> start = used();
         Pace.park(WARM_UP_SECONDS * 1_000_000_000L);
         Map<Integer, Double> before = used();
         Pace.park(SECONDS * 1_000_000_000L);
-        Map<Integer, Double> percent = new TreeMap<>();
-        used().forEach((id, seconds) -> percent.put(id, (seconds - before.getOrDefault(id, 0.0)) * 100 / SECONDS));
-        System.out.println("cluster: idle nodes use of a core, in percent: " + percent);
-        assertThat(percent.values()).allMatch(used -> used < LIMIT_PERCENT);
+        Map<Integer, Double> idle = used();
+        before.forEach((id, seconds) -> idle.merge(id, -seconds, Double::sum));
+        System.out.println("cluster: CPU seconds of the nodes' starts " + start + ", of " + SECONDS + " idle " + idle);
+        start.forEach((id, seconds) -> assertThat(idle.get(id)).as("node " + id).isLessThan(LIMIT * seconds));
     }
 
     private Map<Integer, Double> used() {
