@@ -82,6 +82,25 @@ class CliTest {
                 .isEqualTo("0:v1\n");
     }
 
+    /// The node would hold a fetch for longer than the command is given here.
+    @Test
+    void consumingEndsWithoutWaitingForAFetch() {
+        // Given
+        chronik("topic", "create", "cli-at-once").expectSuccess();
+        List<String> consume = command("consume", "cli-at-once", "-e", "-o", "text", "--timeout", "300");
+        consume.addAll(List.of("-X", "fetch.max.wait.ms=200000", "-b", NODE.bootstrap()));
+        Duration limit = Duration.ofSeconds(25);
+
+        // When there is nothing, and when there is something
+        Command.Result nothing = Command.run(limit, consume);
+        chronikWithInput("v\n", "produce", "cli-at-once").expectSuccess();
+        Command.Result something = Command.run(limit, consume);
+
+        // Then
+        assertThat(nothing.expectSuccess().out()).isEmpty();
+        assertThat(something.expectSuccess().out()).isEqualTo("v\n");
+    }
+
     @Test
     void recordsAreShownOnATerminalAndWrittenAsTheyAreToAFile() {
         // Given: a title for the window, and a character that begins an escape sequence by itself

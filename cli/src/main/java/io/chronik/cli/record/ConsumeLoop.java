@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -42,6 +43,7 @@ final class ConsumeLoop {
     void readFrom(Map<TopicPartition, Long> offsets) {
         consumer.assign(offsets.keySet());
         offsets.forEach(consumer::seek);
+        offsets.forEach(ends::onStart);
         run(false);
     }
 
@@ -64,10 +66,16 @@ final class ConsumeLoop {
         } catch (KafkaException e) {
             throw new Failure(Answers.reason(e), e);
         } finally {
-            consumer.close();
+            close(commits);
             left.countDown();
             removeHook(stopper);
         }
+    }
+
+    /// A consumer that closes waits for the fetch that it has asked ahead. Only a member has something to say after it.
+    private void close(boolean isMember) {
+        if (isMember) consumer.close();
+        else consumer.close(CloseOptions.timeout(Duration.ZERO));
     }
 
     private boolean isDone() {

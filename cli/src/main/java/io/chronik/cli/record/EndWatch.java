@@ -23,6 +23,11 @@ final class EndWatch {
         return new EndWatch(ends, false);
     }
 
+    /// Who starts at a partition's end need not ask for more. Who starts behind it is told so by the node.
+    void onStart(TopicPartition partition, long offset) {
+        remaining.remove(partition, offset);
+    }
+
     /// The reader's next offset in a partition. It may jump over control records, so it and not the last record counts.
     void onPosition(TopicPartition partition, long position) {
         Long end = remaining.get(partition);
