@@ -1,5 +1,6 @@
 package io.chronik.cli;
 
+import io.chronik.cli.node.NodeProcess;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.Node;
 import io.chronik.server.config.NodeConfig;
@@ -65,9 +66,12 @@ final class Rehearsal {
         System.exit(0);
     }
 
-    private Node startAlone(Path data) {
-        NodeConfig config = config(new StartFlags(data, ANY_PORT, ANY_PORT, ANY_PORT, null, null, null, null));
-        return Node.start(config, _ -> Runtime.getRuntime().halt(1));
+    private static NodeConfig configAlone(Path data) {
+        return config(new StartFlags(data, ANY_PORT, ANY_PORT, ANY_PORT, null, null, null, null));
+    }
+
+    private static Node startAlone(Path data) {
+        return Node.start(configAlone(data), _ -> Runtime.getRuntime().halt(1));
     }
 
     /// Says where the node is, and ends with its input.
@@ -88,7 +92,18 @@ final class Rehearsal {
             commands.run(bootstrap(node));
             RehearsedCrash.leave(bootstrap(node), data, killed);
         }
-        startAlone(killed).close();
+        NodeProcess.rehearse(configAlone(data));
+        recover(killed);
+    }
+
+    /// The files were copied while they changed, so a node may refuse them.
+    private static void recover(Path killed) {
+        try {
+            Node.start(configAlone(killed), failure -> System.err.println("the recovered node: " + failure))
+                    .close();
+        } catch (RuntimeException e) {
+            System.err.println("a recovery could not be rehearsed: " + e);
+        }
     }
 
     /// What goes wrong here costs only the classes that are not archived.

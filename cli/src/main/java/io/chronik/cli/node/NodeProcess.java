@@ -15,6 +15,7 @@ import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.deputy.Deputy;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// A node as the process's only purpose: started, announced, stopped by a signal, or ended at once by a fatal failure.
 ///
 /// Exit codes: 0 after a clean stop, 1 when it could not start or had to end.
-final class NodeProcess {
+public final class NodeProcess {
     private final NodeConfig config;
     private final PrintWriter out;
     private final Consumer<Inside> seeding;
@@ -45,6 +46,15 @@ final class NodeProcess {
         this.out = out;
     }
 
+    /// All of a start and of a stop, in a process that goes on: for the archive of classes.
+    public static void rehearse(NodeConfig config) {
+        NodeProcess process = new NodeProcess(config, new PrintWriter(Writer.nullWriter()), _ -> {}, false);
+        process.banner();
+        try (Node started = process.start()) {
+            process.open(started, System.nanoTime());
+        }
+    }
+
     /// Returns only when the node could not start; otherwise the process ends in here.
     int run() {
         long startedNs = System.nanoTime();
@@ -53,6 +63,7 @@ final class NodeProcess {
         Node started = start();
         try {
             open(started, startedNs);
+            ReadyHook.run(System.getenv());
         } catch (RuntimeException failure) {
             node = null; // Or the shutdown hook would make a success of it.
             started.close();
@@ -78,7 +89,6 @@ final class NodeProcess {
             started.httpAddress().ifPresent(address -> out.println("Console: " + consoleAt(address, started.inside())));
         if (hasDemo) out.println("Demo: " + Demo.WHAT);
         out.flush();
-        ReadyHook.run(System.getenv());
     }
 
     private String consoleAt(HostPort address, Inside inside) {
