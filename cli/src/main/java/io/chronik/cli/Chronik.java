@@ -75,7 +75,7 @@ public final class Chronik implements Callable<Integer> {
         int exitCode = line.setExecutionStrategy(Chronik::run).execute(args);
         out.flush();
         err.flush();
-        System.exit(exitCode);
+        if (exitCode != 0 || !QuickStart.endsWithThisThread()) System.exit(exitCode);
     }
 
     /// Help is our own text and may be bold on a terminal; all else goes through writers that obey nobody.
@@ -101,9 +101,10 @@ public final class Chronik implements Callable<Integer> {
         List<String> named =
                 Arrays.stream(args).filter(arg -> !arg.startsWith("-")).limit(1).toList();
         boolean one = !named.isEmpty() && !named.contains(HELP) && commands.containsKey(named.getFirst());
+        List<String> following = one && named.contains(args[0]) ? List.of(args).subList(1, args.length) : List.of();
         commands.forEach((name, maker) -> {
             if (!one || name.equals(named.getFirst())) {
-                line.addSubcommand(name, maker.get());
+                line.addSubcommand(name, NounCommand.model(maker.get(), following));
             }
         });
         Optional.ofNullable(line.getSubcommands().get(HELP))
@@ -163,16 +164,10 @@ public final class Chronik implements Callable<Integer> {
                 : Math.clamp(Integer.parseInt(columns), NARROWEST_HELP, WIDEST_HELP);
     }
 
-    /// Sets the process up for what `args` ask.
+    /// Sets the process up for what `args` ask. A command with `--debug` does without nothing, and has a log.
     static void prepare(String[] args) {
         List<String> given = Arrays.asList(args);
-        boolean node = !given.isEmpty() && given.getFirst().equals("start");
-        if (node) QuickStart.ofNode();
-        else QuickStart.ofCommand();
-        // The Kafka clients log what the commands say better. Only a node, and `--debug`, have a log.
-        if (!node && !given.contains("--debug")) {
-            System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
-            System.setProperty("slf4j.internal.verbosity", "WARN");
-        }
+        if (!given.isEmpty() && given.getFirst().equals("start")) QuickStart.ofNode();
+        else if (!given.contains("--debug")) QuickStart.ofCommand();
     }
 }

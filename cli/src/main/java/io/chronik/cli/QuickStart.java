@@ -1,44 +1,61 @@
 package io.chronik.cli;
 
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
+import java.nio.channels.spi.SelectorProvider;
 import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 import javax.management.MBeanServer;
-import javax.management.MBeanServerBuilder;
-import javax.management.MBeanServerDelegate;
 
 /// Spares a process what libraries do at its start for nothing. First of all in `main`.
 final class QuickStart {
     private QuickStart() {}
 
+    /// Opens the jars meanwhile, because the first library that looks for a service needs all.
     static void ofNode() {
         withoutGroovy();
         meanwhile(() -> {
+            var _ = ClassLoader.getSystemResource("in-no-jar");
             var _ = DecimalFormatSymbols.getInstance(Locale.ENGLISH);
             // It works out tables first, and no metadata is read without it.
             var _ = BigDecimal.valueOf(0);
         });
     }
 
+    /// Sees to it that nobody looks for a service: opening all jars would be a fifth of a command's CPU time.
     static void ofCommand() {
         withoutGroovy();
-        System.setProperty("javax.management.builder.initial", NoBeans.class.getName());
+        nameSelectorProvider();
+        // The Kafka clients log what the commands say better.
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
         meanwhile(() -> {
+            withoutJmx();
+            var _ = ClassLoader.getSystemResource("kafka/kafka-version.properties");
             var _ = DecimalFormatSymbols.getInstance(Locale.ENGLISH);
-            var _ = ManagementFactory.getPlatformMBeanServer();
         });
     }
 
-    /// Beside the reading of the command line: opens the jars, because the first library that looks for a service needs
-    /// all, and then makes what is `neededLater`. Of the JDK only: two threads that initialize the classes of a
-    /// library may wait for each other.
+    /// Whether the process ends by itself when `main` returns. That spares it `System.exit`, which looks for a service
+    /// to log with.
+    static boolean endsWithThisThread() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .allMatch(thread -> thread.isDaemon() || thread.equals(Thread.currentThread()));
+    }
+
+    /// Beside the reading of the command line. Of the JDK only: two threads that initialize the classes of a library
+    /// may wait for each other.
     private static void meanwhile(Runnable neededLater) {
-        Thread.ofPlatform().name("quick-start").daemon().start(() -> {
-            var _ = ClassLoader.getSystemResource("in-no-jar");
-            neededLater.run();
-        });
+        Thread.ofPlatform().name("quick-start").daemon().start(neededLater);
+    }
+
+    /// The one that a JDK for Linux takes when no jar has another.
+    private static void nameSelectorProvider() {
+        String epoll = "sun.nio.ch.EPollSelectorProvider";
+        if (Class.forName(SelectorProvider.class.getModule(), epoll) != null)
+            System.getProperties().putIfAbsent(SelectorProvider.class.getName(), epoll);
     }
 
     /// Picocli would open every jar to look for it.
@@ -46,15 +63,24 @@ final class QuickStart {
         System.setProperty("picocli.disable.closures", "true");
     }
 
-    /// Every Kafka client shows its version by JMX, whose server takes a fifth of a command's time to start. This one
-    /// takes whatever is registered, and keeps nothing.
-    public static final class NoBeans extends MBeanServerBuilder {
-        @Override
-        public MBeanServer newMBeanServer(String domain, MBeanServer outer, MBeanServerDelegate delegate) {
-            return (MBeanServer) Proxy.newProxyInstance(
-                    NoBeans.class.getClassLoader(),
-                    new Class<?>[] {MBeanServer.class},
-                    (_, method, _) -> method.getReturnType() == boolean.class ? false : null);
+    /// Every Kafka client shows its version by JMX, whose server takes a sixth of a command's time to start. In its
+    /// place comes one that takes whatever is registered, and keeps nothing. The launcher opens the package.
+    private static void withoutJmx() {
+        try {
+            Field server = ManagementFactory.class.getDeclaredField("platformMBeanServer");
+            if (!server.trySetAccessible()) return;
+            synchronized (ManagementFactory.class) {
+                if (server.get(null) == null) server.set(null, forgetfulServer());
+            }
+        } catch (ReflectiveOperationException ofAnotherJdk) {
+            // The real one serves.
         }
+    }
+
+    private static Object forgetfulServer() {
+        return Proxy.newProxyInstance(
+                QuickStart.class.getClassLoader(),
+                new Class<?>[] {MBeanServer.class},
+                (_, method, _) -> method.getReturnType() == boolean.class ? false : null);
     }
 }

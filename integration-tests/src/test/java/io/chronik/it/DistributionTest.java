@@ -168,6 +168,25 @@ class DistributionTest {
         }
     }
 
+    /// Whoever looks for a service opens all.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aCommandOpensFewJars() throws IOException {
+        Map<String, String> telling = Map.of(
+                "CHRONIK_JAVA_HOME",
+                System.getProperty("java.home"),
+                "CHRONIK_OPTS",
+                "-Dsun.misc.URLClassPath.debug=true");
+        try (NodeProcess node = node("first").start()) {
+            List<String> health = List.of(home().resolve("bin/chronik").toString(), "health", "-b", node.bootstrap());
+
+            String told =
+                    Command.run(LIMIT, telling, "", health).expectSuccess().err();
+
+            assertThat(told.lines().filter(line -> line.startsWith("Opening "))).hasSizeBetween(1, 5);
+        }
+    }
+
     /// A JVM loads the whole of an archive when it starts.
     @Test
     void otherCommandsDoWithoutANodesClasses() throws IOException {

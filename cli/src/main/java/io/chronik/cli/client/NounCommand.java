@@ -21,6 +21,28 @@ public abstract class NounCommand implements Runnable {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
+    private final List<Object> verbs;
+
+    protected NounCommand(Object... verbs) {
+        this.verbs = List.of(verbs);
+    }
+
+    /// The model of any command, for the arguments that follow its name. A model costs start-up time, so of a noun's
+    /// verbs only the one that is named gets one, and all when none is.
+    public static CommandLine model(Object command, List<String> following) {
+        CommandLine line = new CommandLine(command);
+        if (!(command instanceof NounCommand noun)) return line;
+        String word = following.isEmpty() ? "" : following.getFirst();
+        noun.verbs.stream()
+                .filter(verb ->
+                        verb.getClass().getAnnotation(Command.class).name().equals(word))
+                .findFirst()
+                .ifPresentOrElse(
+                        verb -> line.addSubcommand(model(verb, following.subList(1, following.size()))),
+                        () -> noun.verbs.forEach(verb -> line.addSubcommand(model(verb, List.of()))));
+        return line;
+    }
+
     @Override
     public final void run() {
         throw new ParameterException(spec.commandLine(), "say what to do: " + String.join(", ", commands(spec)));

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "cluster",
         description = "Look at the cluster as a whole.",
-        subcommands = {ClusterStatus.class, HealthCommand.class},
         footer = {
             "",
             "Examples:",
@@ -15,4 +14,8 @@ import picocli.CommandLine.Command;
             "  chronik cluster status -o json",
             "  chronik cluster health"
         })
-public final class ClusterCommand extends NounCommand {}
+public final class ClusterCommand extends NounCommand {
+    public ClusterCommand() {
+        super(new ClusterStatus(), new HealthCommand());
+    }
+}

@@ -7,6 +7,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "dev",
         description = "Run a cluster of several nodes on this machine, to try things out.",
-        subcommands = {DevCluster.class, DevKill.class, DevStop.class},
         footer = {"", "Examples:", "  chronik dev cluster 3", "  chronik dev kill 2", "  chronik dev stop"})
-public final class DevCommand extends NounCommand {}
+public final class DevCommand extends NounCommand {
+    public DevCommand() {
+        super(new DevCluster(), new DevKill(), new DevStop());
+    }
+}

@@ -27,14 +27,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "generate",
         description = "Print a file for Grafana, Prometheus, Docker Compose or systemd.",
-        subcommands = {
-            GenerateCommand.Grafana.class,
-            GenerateCommand.Prometheus.class,
-            GenerateCommand.Compose.class,
-            GenerateCommand.Systemd.class
-        },
         footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
 public final class GenerateCommand extends NounCommand {
+    public GenerateCommand() {
+        super(new Grafana(), new Prometheus(), new Compose(), new Systemd());
+    }
+
     abstract static class Printing implements Runnable {
         @Spec
         @SuppressWarnings("NullAway.Init")

@@ -7,11 +7,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "group",
         description = "List, describe, reset and delete consumer groups.",
-        subcommands = {GroupList.class, GroupDescribe.class, GroupTimeline.class, GroupReset.class, GroupDelete.class},
         footer = {
             "",
             "Examples:",
             "  chronik group describe billing",
             "  chronik group reset billing --to start --dry-run",
         })
-public final class GroupCommand extends NounCommand {}
+public final class GroupCommand extends NounCommand {
+    public GroupCommand() {
+        super(new GroupList(), new GroupDescribe(), new GroupTimeline(), new GroupReset(), new GroupDelete());
+    }
+}

@@ -7,6 +7,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "metadata",
         description = "Look into a node's metadata log.",
-        subcommands = MetadataDump.class,
         footer = {"", "Examples:", "  chronik metadata dump chronik-data | jq .command"})
-public final class MetadataCommand extends NounCommand {}
+public final class MetadataCommand extends NounCommand {
+    public MetadataCommand() {
+        super(new MetadataDump());
+    }
+}

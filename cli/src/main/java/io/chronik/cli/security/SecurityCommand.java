@@ -15,16 +15,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "security",
         description = "Encrypt a cluster, and say who may do what in it.",
-        subcommands = {
-            InitCommand.class,
-            FinishCommand.class,
-            RenewCommand.class,
-            AdmitCommand.class,
-            CheckCommand.class,
-            UserCommand.class,
-            AclCommand.class,
-            CanCommand.class
-        },
         footer = {
             "",
             "Examples:",
@@ -34,4 +24,16 @@ import picocli.CommandLine.Command;
             "  chronik security can ann write topic:orders",
             "  chronik security check",
         })
-public final class SecurityCommand extends NounCommand {}
+public final class SecurityCommand extends NounCommand {
+    public SecurityCommand() {
+        super(
+                new InitCommand(),
+                new FinishCommand(),
+                new RenewCommand(),
+                new AdmitCommand(),
+                new CheckCommand(),
+                new UserCommand(),
+                new AclCommand(),
+                new CanCommand());
+    }
+}

@@ -7,6 +7,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "log",
         description = "Look into the files of a partition.",
-        subcommands = LogDump.class,
         footer = {"", "Examples:", "  chronik log dump chronik-data/*/00000000000000000000.log"})
-public final class LogCommand extends NounCommand {}
+public final class LogCommand extends NounCommand {
+    public LogCommand() {
+        super(new LogDump());
+    }
+}

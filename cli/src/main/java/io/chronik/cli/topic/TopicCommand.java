@@ -7,11 +7,14 @@ import picocli.CommandLine.Command;
 @Command(
         name = "topic",
         description = "Create, list, describe, alter and delete topics.",
-        subcommands = {TopicCreate.class, TopicList.class, TopicDescribe.class, TopicAlter.class, TopicDelete.class},
         footer = {
             "",
             "Examples:",
             "  chronik topic create orders -p 6",
             "  chronik topic describe orders",
         })
-public final class TopicCommand extends NounCommand {}
+public final class TopicCommand extends NounCommand {
+    public TopicCommand() {
+        super(new TopicCreate(), new TopicList(), new TopicDescribe(), new TopicAlter(), new TopicDelete());
+    }
+}

@@ -8,7 +8,6 @@ import picocli.CommandLine.Command;
         name = "transactions",
         aliases = "transaction",
         description = "List, describe and abort transactions.",
-        subcommands = {TransactionList.class, TransactionDescribe.class, TransactionAbort.class},
         footer = {
             "",
             "Examples:",
@@ -16,4 +15,8 @@ import picocli.CommandLine.Command;
             "  chronik transactions describe billing-1",
             "  chronik transactions abort billing-1 --dry-run",
         })
-public final class TransactionCommand extends NounCommand {}
+public final class TransactionCommand extends NounCommand {
+    public TransactionCommand() {
+        super(new TransactionList(), new TransactionDescribe(), new TransactionAbort());
+    }
+}

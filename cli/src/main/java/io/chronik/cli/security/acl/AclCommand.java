@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "acl",
         description = "List, add and remove the rules that say who may do what.",
-        subcommands = {AclList.class, AclAdd.class, AclRemove.class},
         footer = {
             "",
             "Examples:",
@@ -15,4 +14,8 @@ import picocli.CommandLine.Command;
             "  chronik security acl add ann read topic:orders group:billing",
             "  chronik security acl remove ann read topic:orders",
         })
-public final class AclCommand extends NounCommand {}
+public final class AclCommand extends NounCommand {
+    public AclCommand() {
+        super(new AclList(), new AclAdd(), new AclRemove());
+    }
+}

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "user",
         description = "List, set and delete users who log in with a password.",
-        subcommands = {UserList.class, UserSet.class, UserDelete.class},
         footer = {
             "",
             "Examples:",
@@ -15,4 +14,8 @@ import picocli.CommandLine.Command;
             "  chronik security user set ann",
             "  chronik security user delete ann",
         })
-public final class UserCommand extends NounCommand {}
+public final class UserCommand extends NounCommand {
+    public UserCommand() {
+        super(new UserList(), new UserSet(), new UserDelete());
+    }
+}
