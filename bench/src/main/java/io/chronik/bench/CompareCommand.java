@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  ./chronik bench compare                                 everything, about five hours",
+            "  ./chronik bench compare                                 everything, about six hours",
             "  ./chronik bench compare --case 'sync-*' --pairs 3 --no-save",
             "  ./chronik bench compare --case start-stop --only chronik --no-save"
         })

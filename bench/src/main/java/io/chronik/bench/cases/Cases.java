@@ -20,13 +20,16 @@ public final class Cases {
 
     public static final int QUIET_MINUTES = 60;
 
-    /// A load that lasts longer than a page cache can hide: a minute with the usual seconds of a run.
-    public static final String SUSTAINED = "sustained-1024b-64kib-12p";
+    public static final String PRODUCE = "produce-";
+
+    /// Before the name of a load that lasts longer than a page cache can hide: a minute with the usual seconds of a
+    /// run.
+    public static final String SUSTAINED = "sustained-";
 
     private static final int SUSTAINED_TIMES = 30;
 
-    /// The same with three replicas, whose runs are three times as long already: 48 s.
-    public static final String CLUSTER_SUSTAINED = "cluster-" + SUSTAINED;
+    /// One of them with three replicas, whose runs are three times as long already: 48 s.
+    public static final String CLUSTER_SUSTAINED = "cluster-" + SUSTAINED + "1024b-64kib-12p";
 
     private static final int CLUSTER_SUSTAINED_TIMES = 8;
 
@@ -39,18 +42,7 @@ public final class Cases {
     /// `quietMinutes` is how long a cluster has to stay quiet.
     public static List<Case> all(int quietMinutes) {
         List<Case> cases = new ArrayList<>();
-        for (int recordBytes : new int[] {1024, 100}) {
-            for (int batchKib : new int[] {16, 64}) {
-                for (int partitions : new int[] {1, 12}) {
-                    cases.add(new Case.Load(
-                            produce(recordBytes, batchKib, partitions),
-                            recordBytes == 100 ? BOTH : BROKERS,
-                            Loads.produce(recordBytes, batchKib << 10, partitions)));
-                }
-            }
-        }
-        cases.add(new Case.Load(
-                SUSTAINED, BOTH, Loads.sustained(SUSTAINED_TIMES, Loads.produce(1024, 64 << 10, PARTITIONS))));
+        javaProducers(cases);
         for (int connections : new int[] {1, 8, 64}) {
             cases.add(raw(sync(connections, 1), BROKERS, new Shape(connections, 1, 1, 1, 100)));
         }
@@ -87,6 +79,27 @@ public final class Cases {
         cases.add(new Case.Lifecycle("recovery-1gib", BOTH, 2, Recoveries.ofGib(1)));
         clusters(cases, quietMinutes);
         return cases;
+    }
+
+    /// Such a load is long enough to need no run before it that does not count.
+    public static boolean isSustained(Case each) {
+        return each.name().startsWith(SUSTAINED);
+    }
+
+    /// Each shape for some seconds, and then each for a minute.
+    private static void javaProducers(List<Case> cases) {
+        List<Case> sustained = new ArrayList<>();
+        for (int recordBytes : new int[] {1024, 100}) {
+            for (int batchKib : new int[] {16, 64}) {
+                for (int partitions : new int[] {1, 12}) {
+                    Case.LoadRun load = Loads.produce(recordBytes, batchKib << 10, partitions);
+                    String shape = shape(recordBytes, batchKib, partitions);
+                    cases.add(new Case.Load(PRODUCE + shape, recordBytes == 100 ? BOTH : BROKERS, load));
+                    sustained.add(new Case.Load(SUSTAINED + shape, BOTH, Loads.sustained(SUSTAINED_TIMES, load)));
+                }
+            }
+        }
+        cases.addAll(sustained);
     }
 
     /// Three nodes, three replicas, acks=all.
@@ -130,7 +143,12 @@ public final class Cases {
     }
 
     static String produce(int recordBytes, int batchKib, int partitions) {
-        return "produce-" + recordBytes + "b-" + batchKib + "kib-" + partitions + "p";
+        return PRODUCE + shape(recordBytes, batchKib, partitions);
+    }
+
+    /// How the names of the Java producer's cases end.
+    public static String shape(int recordBytes, int batchKib, int partitions) {
+        return recordBytes + "b-" + batchKib + "kib-" + partitions + "p";
     }
 
     static String sync(int connections, int partitions) {

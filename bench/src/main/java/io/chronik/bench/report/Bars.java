@@ -30,7 +30,6 @@ public final class Bars {
                 for (int batchKib : new int[] {16, 64}) produce(bars, recordBytes, batchKib, partitions);
             }
         }
-        sustained(bars);
         rawProduce(bars);
         syncOnOne(bars);
         syncOnMany(bars);
@@ -44,20 +43,20 @@ public final class Bars {
     }
 
     private static void produce(List<Bar> bars, int recordBytes, int batchKib, int partitions) {
-        String name = "produce-" + recordBytes + "b-" + batchKib + "kib-" + partitions + "p";
-        String what = recordBytes + " B records, batch " + batchKib + " KiB, " + count(partitions, "partition") + ": ";
+        String shape = Cases.shape(recordBytes, batchKib, partitions);
+        String load = recordBytes + " B records, batch " + batchKib + " KiB, " + count(partitions, "partition");
+        String name = Cases.PRODUCE + shape;
+        String what = load + ": ";
         bars.add(Bar.kafka(what + "MiB/s", name, MIB_PER_SECOND, atLeast(1.0, 1.5)));
         bars.add(Bar.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, atMost(0.6, 0.4)));
         bars.add(Bar.kafka(what + "CPU s per GiB, whole machine less the clients", name, MACHINE_CPU_PER_GIB, TOLD));
         if (recordBytes == 1024) bars.add(Bar.kafkaFsync(what + "MiB/s", name, MIB_PER_SECOND, atLeast(3, 10)));
+        sustained(bars, load + ", for 60 s: ", Cases.SUSTAINED + shape);
     }
 
-    private static void sustained(List<Bar> bars) {
-        String what = "1024 B records, batch 64 KiB, 12 partitions, for 60 s: ";
-        bars.add(Bar.kafka(what + "MiB/s", Cases.SUSTAINED, MIB_PER_SECOND, atLeast(1.3, 2)));
-        bars.add(Bar.kafka(what + "broker CPU s per GiB", Cases.SUSTAINED, CPU_PER_GIB, TOLD));
-        bars.add(Bar.kafka(
-                what + "CPU s per GiB, whole machine less the clients", Cases.SUSTAINED, MACHINE_CPU_PER_GIB, TOLD));
+    private static void sustained(List<Bar> bars, String what, String name) {
+        bars.add(Bar.kafka(what + "MiB/s", name, MIB_PER_SECOND, atLeast(1.3, 2)));
+        bars.add(Bar.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, TOLD));
     }
 
     /// One of the first two is enough.
