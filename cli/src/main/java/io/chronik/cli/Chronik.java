@@ -164,7 +164,7 @@ public final class Chronik implements Callable<Integer> {
                 : Math.clamp(Integer.parseInt(columns), NARROWEST_HELP, WIDEST_HELP);
     }
 
-    /// Sets the process up for what `args` ask. A command with `--debug` does without nothing, and has a log.
+    /// Sets the process up for what `args` ask. A command with `--debug` takes no short cuts, and has a log.
     static void prepare(String[] args) {
         List<String> given = Arrays.asList(args);
         if (!given.isEmpty() && given.getFirst().equals("start")) QuickStart.ofNode();

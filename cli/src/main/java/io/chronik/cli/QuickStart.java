@@ -65,6 +65,7 @@ final class QuickStart {
 
     /// Every Kafka client shows its version by JMX, whose server takes a sixth of a command's time to start. In its
     /// place comes one that takes whatever is registered, and keeps nothing. The launcher opens the package.
+    @SuppressWarnings("LockOnNonEnclosingClassLiteral") // The lock under which the JDK sets that field.
     private static void withoutJmx() {
         try {
             Field server = ManagementFactory.class.getDeclaredField("platformMBeanServer");
