@@ -95,7 +95,7 @@ final class Comparison {
     }
 
     void measure(Case each, List<String> brokers) {
-        if (each instanceof Case.Load load && !Cases.isSustained(load)) warmUp(load, brokers);
+        if (each instanceof Case.Load load && !Cases.isSustained(load.name())) warmUp(load, brokers);
         for (int round = 0; round < plan.rounds(each); round++) round(each, brokers, round);
     }
 

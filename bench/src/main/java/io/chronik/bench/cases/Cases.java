@@ -81,9 +81,9 @@ public final class Cases {
         return cases;
     }
 
-    /// Such a load is long enough to need no run before it that does not count.
-    public static boolean isSustained(Case each) {
-        return each.name().startsWith(SUSTAINED);
+    /// Such a load is long enough to need no run before it that does not count, and to be measured in sittings.
+    public static boolean isSustained(String caseName) {
+        return caseName.startsWith(SUSTAINED);
     }
 
     /// Each shape for some seconds, and then each for a minute.
@@ -95,7 +95,8 @@ public final class Cases {
                     Case.LoadRun load = Loads.produce(recordBytes, batchKib << 10, partitions);
                     String shape = shape(recordBytes, batchKib, partitions);
                     cases.add(new Case.Load(PRODUCE + shape, recordBytes == 100 ? BOTH : BROKERS, load));
-                    sustained.add(new Case.Load(SUSTAINED + shape, BOTH, Loads.sustained(SUSTAINED_TIMES, load)));
+                    Case.LoadRun minute = Loads.sustained(SUSTAINED_TIMES, recordBytes, batchKib << 10, partitions, 1);
+                    sustained.add(new Case.Load(SUSTAINED + shape, BOTH, minute));
                 }
             }
         }
@@ -117,7 +118,7 @@ public final class Cases {
                 CLUSTER_SUSTAINED,
                 BOTH,
                 Clusters.NODES,
-                Loads.sustained(CLUSTER_SUSTAINED_TIMES, Loads.produce(1024, 64 << 10, PARTITIONS, Clusters.NODES))));
+                Loads.sustained(CLUSTER_SUSTAINED_TIMES, 1024, 64 << 10, PARTITIONS, Clusters.NODES)));
         clusterLoad(cases, "latency-1000-per-second", Loads.latency(1000, 1024, 1, Clusters.NODES));
         cases.add(new Case.Lifecycle("cluster-create-5000-topics", BOTH, 1, Clusters.createTopics(5_000)));
         cases.add(new Case.Lifecycle("cluster-idle", BOTH, 1, Clusters.idle()));

@@ -1,5 +1,6 @@
 package io.chronik.bench.cases;
 
+import io.chronik.bench.load.BatchReader;
 import io.chronik.bench.load.JavaConsumer;
 import io.chronik.bench.load.JavaProducer;
 import io.chronik.bench.load.Measured;
@@ -28,17 +29,27 @@ final class Loads {
     }
 
     static Case.LoadRun produce(int recordBytes, int batchBytes, int partitions, int replicas) {
-        return (target, seconds) -> onTopic(target, partitions, replicas, topic -> {
-            JavaProducer producer = new JavaProducer(target, topic, recordBytes, batchBytes, LINGER_MS);
-            Measured measured = producer.asFastAsPossible(WARM_UP_SECONDS, seconds);
-            return new Produced(measured, producer.acknowledged());
-        });
+        return (target, seconds) ->
+                onTopic(target, partitions, replicas, closedLoop(target, recordBytes, batchBytes, seconds));
     }
 
     /// `times` as long: so long that a broker that does not sync has to write what it gets, too. In runs of some
     /// seconds it leaves that to afterwards, where nobody counts it.
-    static Case.LoadRun sustained(int times, Case.LoadRun load) {
-        return (target, seconds) -> load.on(target, times * seconds);
+    static Case.LoadRun sustained(int times, int recordBytes, int batchBytes, int partitions, int replicas) {
+        return (target, seconds) -> onTopic(
+                target,
+                partitions,
+                replicas,
+                closedLoop(target, recordBytes, batchBytes, times * seconds),
+                BatchReader::readAll);
+    }
+
+    private static OnTopic closedLoop(Target target, int recordBytes, int batchBytes, double seconds) {
+        return topic -> {
+            JavaProducer producer = new JavaProducer(target, topic, recordBytes, batchBytes, LINGER_MS);
+            Measured measured = producer.asFastAsPossible(WARM_UP_SECONDS, seconds);
+            return new Produced(measured, producer.acknowledged());
+        };
     }
 
     /// Open loop with the Java producer.
@@ -101,8 +112,17 @@ final class Loads {
         Produced run(String topic);
     }
 
+    private interface ReadBack {
+        void run(Topics topics, String topic, long expected);
+    }
+
     /// Afterwards the topic must have as many records as were acknowledged, and all of them are read back.
     static Measured onTopic(Target target, int partitions, int replicas, OnTopic load) {
+        ReadBack consumer = (_, topic, expected) -> new JavaConsumer(target, topic, partitions).readAll(expected);
+        return onTopic(target, partitions, replicas, load, consumer);
+    }
+
+    private static Measured onTopic(Target target, int partitions, int replicas, OnTopic load, ReadBack readBack) {
         try (Topics topics = new Topics(target)) {
             String topic = replicas == 1
                     ? topics.create(partitions)
@@ -110,7 +130,7 @@ final class Loads {
             try {
                 Produced produced = load.run(topic);
                 checkCount(topics.count(topic, partitions), produced.acknowledged);
-                new JavaConsumer(target, topic, partitions).readAll(produced.acknowledged);
+                readBack.run(topics, topic, produced.acknowledged);
                 return produced.measured;
             } finally {
                 topics.delete(topic);
