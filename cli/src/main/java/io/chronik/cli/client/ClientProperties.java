@@ -1,6 +1,9 @@
 package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
+import io.chronik.metadata.config.Placeholder;
+import io.chronik.server.config.ConfigProviders;
+import io.chronik.server.config.ConfigProviders.Resolution;
 import io.chronik.server.config.Suggestion;
 import io.chronik.server.text.PropertiesFile;
 import java.io.IOException;
@@ -63,6 +66,29 @@ final class ClientProperties {
         properties.put(name.strip(), new Property(value, place));
     }
 
+    /// Fills in the placeholders of config providers (KIP-421). The Kafka client would send one that it cannot resolve
+    /// as the password. It does not get the providers' declarations, so it resolves nothing a second time.
+    void resolvePlaceholders(Map<String, String> environment) {
+        ConfigProviders providers = new ConfigProviders(values(), environment);
+        List<String> problems = new ArrayList<>(providers.problems());
+        properties.keySet().removeIf(ConfigProviders::isDeclaration);
+        for (Map.Entry<String, Property> entry : properties.entrySet()) {
+            String name = entry.getKey();
+            Property written = entry.getValue();
+            if (Placeholder.in(name, written.value()).isEmpty()) continue;
+            switch (providers.resolve(name, written.value())) {
+                case Resolution.Failed(String problem) -> problems.add(written.place() + ": " + problem);
+                case Resolution.Value(String text) -> {
+                    if (problem(name, text).isPresent())
+                        problems.add(written.place() + ": " + name + ": the value from the config provider is not"
+                                + " valid for this property; correct it there");
+                    entry.setValue(new Property(text, written.place()));
+                }
+            }
+        }
+        if (!problems.isEmpty()) throw new Failure(String.join("; ", problems));
+    }
+
     Map<String, String> values() {
         Map<String, String> values = new LinkedHashMap<>();
         properties.forEach((name, property) -> values.put(name, property.value()));
@@ -85,6 +111,7 @@ final class ClientProperties {
     }
 
     private static Optional<String> valueProblem(ConfigDef.ConfigKey key, String value) {
+        if (!Placeholder.in(key.name, value).isEmpty()) return Optional.empty(); // Checked when it is resolved.
         try {
             Object parsed = ConfigDef.parseType(key.name, value, key.type);
             if (key.validator != null) key.validator.ensureValid(key.name, parsed);

@@ -131,6 +131,7 @@ public final class Connection {
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
+        given.resolvePlaceholders(environment);
         return given;
     }
 

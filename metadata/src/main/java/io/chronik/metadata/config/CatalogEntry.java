@@ -14,7 +14,8 @@ record CatalogEntry(ConfigKey key, ValueRule rule, UpdateMode updateMode, Treatm
                         + key.name() + ": " + wanted + instead(value));
     }
 
-    private Optional<String> wanted(String value) {
+    /// What `value` fails to meet, as in "must be at least 1". Never quotes the value.
+    Optional<String> wanted(String value) {
         return typeProblem(value).or(() -> hasValue(value) ? rule.problem(value.strip()) : Optional.empty());
     }
 

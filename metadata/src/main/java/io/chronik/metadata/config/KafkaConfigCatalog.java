@@ -30,7 +30,15 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
         if (found.isEmpty()) return Optional.of("Unknown " + noun(type) + " config name: " + name);
         CatalogEntry entry = found.get();
         if (entry.treatment() instanceof Treatment.Refused(String advice)) return Optional.of(name + ": " + advice);
+        if (!Placeholder.in(name, value).isEmpty())
+            return Optional.of("Invalid value for " + name + ": placeholders (${...}) are resolved only in the"
+                    + " configuration that a node starts with; send the value itself");
         return entry.valueProblem(value);
+    }
+
+    /// The requirement that `value` fails to meet, for a message that must not quote the value.
+    public Optional<String> unmetRequirement(ConfigResource.Type type, String name, String value) {
+        return entry(type, name).flatMap(entry -> entry.wanted(value));
     }
 
     /// Why `value` can not be in a node's configuration; empty when it can. Only for names that exist.

@@ -4,7 +4,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.metadata.config.Treatment;
 import io.chronik.metadata.config.UpdateMode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,10 +62,8 @@ public final class ConfigChangeCheck {
     private Optional<ApiError> valueProblem(ConfigChange change) {
         String value = change.value();
         if (value == null || change.operation() != AlterConfigOp.OpType.SET) return Optional.empty();
-        var treatment = catalog.treatment(ConfigResource.Type.BROKER, change.name());
-        if (treatment.isPresent() && treatment.get() instanceof Treatment.Refused(String advice))
-            return invalid(change.name() + ": " + advice);
-        return catalog.valueProblem(ConfigResource.Type.BROKER, change.name(), value)
+        if (catalog.find(ConfigResource.Type.BROKER, change.name()).isEmpty()) return Optional.empty();
+        return catalog.problem(ConfigResource.Type.BROKER, change.name(), value)
                 .or(() -> GroupRules.problemOfNode(change.name(), value, node.settings()))
                 .flatMap(ConfigChangeCheck::invalid);
     }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Puts a [NodeConfig] together, later places winning: defaults, server.properties, `KAFKA_*` variables, `--set`,
 /// flags.
-/// Reads one file and changes nothing. Every problem found is reported at once, as [ConfigProblem].
+/// Reads that file and those that its placeholders name, and changes nothing. Every problem found is reported at once,
+/// as [ConfigProblem].
 public final class NodeConfigLoader {
     private static final String UNKNOWN = "config.unknown";
 
@@ -41,15 +42,19 @@ public final class NodeConfigLoader {
         places.readFlags(flags);
 
         Setting unknown = places.merged().get(UNKNOWN);
+        ConfigProviders providers = new ConfigProviders(values(places.merged()), environment);
+        problems.addAll(providers.problems());
+        notices.addAll(providers.notices());
         SettingsCheck check = new SettingsCheck(
                 catalog,
+                providers,
                 environment,
                 unknown == null || !unknown.value().strip().equals("warn"));
         places.merged().values().forEach(check::look);
         problems.addAll(check.problems());
         notices.addAll(check.notices());
         NodeSettings settings = new NodeSettings(catalog, values(check.accepted()), refused(check));
-        return make(settings, new Rules(problems, places.merged()), notices);
+        return make(settings, new Rules(problems, places.merged(), providers::redact), notices);
     }
 
     private static NodeConfig make(NodeSettings settings, Rules rules, List<String> notices) {

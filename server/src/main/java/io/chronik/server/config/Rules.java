@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,12 @@ final class Rules {
 
     private final Set<String> problems;
     private final Map<String, Setting> settings;
+    private final UnaryOperator<String> redact;
 
-    /// `problems` are known already; `settings` are all that were set, by name.
-    Rules(List<String> problems, Map<String, Setting> settings) {
+    /// `problems` are known already; `settings` are all that were set, by name; `redact` takes the values of config
+    /// providers out of a message.
+    Rules(List<String> problems, Map<String, Setting> settings, UnaryOperator<String> redact) {
+        this.redact = redact;
         this.problems = new LinkedHashSet<>(problems);
         this.settings = settings;
     }
@@ -36,7 +40,7 @@ final class Rules {
         } catch (RefusedSetting alreadyKnown) {
             // What the rule has found so far does not depend on it.
         }
-        found.forEach(problem -> problems.add(problem + places(problem)));
+        found.forEach(problem -> problems.add(redact.apply(problem) + places(problem)));
         return found.isEmpty() ? made : null;
     }
 

@@ -3,8 +3,10 @@ package io.chronik.server.config;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.MeantValue;
+import io.chronik.metadata.config.Placeholder;
 import io.chronik.metadata.config.Treatment;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.config.ConfigProviders.Resolution;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +41,7 @@ final class SettingsCheck {
             Map.entry("create.topics", "make topics with --seed or the variable KAFKA_CREATE_TOPICS"));
 
     private final KafkaConfigCatalog catalog;
+    private final ConfigProviders providers;
     private final Map<String, String> environment;
     private final boolean unknownIsAProblem;
     private final Set<String> refused = new HashSet<>();
@@ -47,8 +50,13 @@ final class SettingsCheck {
     private final List<String> notices = new ArrayList<>();
 
     /// `environment` is where `~` and `${HOME}` would point, for messages.
-    SettingsCheck(KafkaConfigCatalog catalog, Map<String, String> environment, boolean unknownIsAProblem) {
+    SettingsCheck(
+            KafkaConfigCatalog catalog,
+            ConfigProviders providers,
+            Map<String, String> environment,
+            boolean unknownIsAProblem) {
         this.catalog = catalog;
+        this.providers = providers;
         this.environment = environment;
         this.unknownIsAProblem = unknownIsAProblem;
     }
@@ -60,10 +68,64 @@ final class SettingsCheck {
 
     /// Whether there is something to say about a name that Kafka 4 does not have.
     static boolean isRemembered(String name) {
-        return GONE.containsKey(name) || OneListener.of(name).isPresent();
+        return GONE.containsKey(name) || OneListener.of(name).isPresent() || ConfigProviders.isDeclaration(name);
     }
 
-    void look(Setting setting) {
+    void look(Setting written) {
+        boolean hasPlaceholder =
+                !Placeholder.in(written.name(), written.value()).isEmpty();
+        if (ConfigProviders.isDeclaration(written.name())) accepted.put(written.name(), written);
+        else if (hasPlaceholder && !isDirectoryWithShellVariable(written)) lookAtPlaceholders(written);
+        else lookAtValue(written);
+    }
+
+    /// [DirectoryName] has better advice for these, and lets a node keep the directory that it already uses.
+    private static boolean isDirectoryWithShellVariable(Setting setting) {
+        return isDirectory(setting.name())
+                && Placeholder.in(setting.name(), setting.value()).stream()
+                        .allMatch(placeholder -> placeholder.provider().isEmpty());
+    }
+
+    private static boolean isDirectory(String name) {
+        return name.equals("log.dirs") || name.equals("log.dir");
+    }
+
+    /// A value from a provider may be a secret, even in the wrong setting, so no message quotes it.
+    private void lookAtPlaceholders(Setting written) {
+        String name = written.name();
+        String base = OneListener.of(name).map(OneListener::base).orElse(name);
+        Optional<Treatment> treatment = catalog.treatment(ConfigResource.Type.BROKER, base);
+        if (treatment.isEmpty()) {
+            lookAtValue(written); // Unknown or ignored, whatever the value is.
+            return;
+        }
+        if (treatment.get() instanceof Treatment.Ignored(String reason)) {
+            ignore(name, reason);
+            return;
+        }
+        switch (providers.resolve(name, written.value())) {
+            case Resolution.Failed(String problem) -> reject(written, problem);
+            case Resolution.Value(String text) -> lookAtProvided(written, base, text);
+        }
+    }
+
+    private void lookAtProvided(Setting written, String base, String value) {
+        Optional<String> unmet = catalog.unmetRequirement(ConfigResource.Type.BROKER, base, value);
+        if (unmet.isPresent()) {
+            reject(written, "Invalid value from a config provider for " + written.name() + ": " + unmet.get());
+            return;
+        }
+        int before = problems.size();
+        lookAtValue(new Setting(written.name(), value, written.origin()));
+        problems.subList(before, problems.size()).replaceAll(providers::redact);
+    }
+
+    private void reject(Setting setting, String problem) {
+        refused.add(setting.name());
+        problems.add(problem + " (" + setting.origin() + ")");
+    }
+
+    private void lookAtValue(Setting setting) {
         Optional<ConfigKey> key = catalog.find(ConfigResource.Type.BROKER, setting.name());
         if (key.isPresent()) lookAtKnown(setting, key.get());
         else if (GONE.containsKey(setting.name())) ignore(setting.name(), GONE.get(setting.name()));
@@ -71,7 +133,7 @@ final class SettingsCheck {
     }
 
     private void lookAtKnown(Setting setting, ConfigKey key) {
-        boolean directory = key.name().equals("log.dirs") || key.name().equals("log.dir");
+        boolean directory = isDirectory(key.name());
         // As if it was not there. Not so for data: they would go where nobody looks for them.
         if (setting.value().isBlank() && key.defaultValue() == null && !directory) return;
         Optional<String> wrong = directory
@@ -80,8 +142,7 @@ final class SettingsCheck {
                 : catalog.valueProblem(ConfigResource.Type.BROKER, key.name(), setting.value())
                         .or(() -> textProblem(key, setting.value()));
         if (wrong.isPresent()) {
-            refused.add(key.name());
-            problems.add(wrong.get() + " (" + setting.origin() + ")");
+            reject(setting, wrong.get());
             return;
         }
         boolean changesNothing = setting.value().strip().equals(key.defaultValue());

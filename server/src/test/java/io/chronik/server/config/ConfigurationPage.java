@@ -52,6 +52,38 @@ final class ConfigurationPage {
         node's (`--entity-type brokers --entity-name 1`), then the one for all nodes (`--entity-default`), then the
         node's configuration, then the default.
 
+        ## Config providers
+
+        Kafka's config providers (KIP-421) keep secrets out of the configuration. Declare a provider, then write a
+        placeholder anywhere in a value:
+
+        ```properties
+        config.providers=env,file
+        config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+        config.providers.file.class=org.apache.kafka.common.config.provider.FileConfigProvider
+        config.providers.file.param.allowed.paths=/etc/chronik/secrets
+        ssl.keystore.password=${file:/etc/chronik/secrets/tls.properties:password}
+        broker.rack=${env:ZONE}
+        ```
+
+        | class in `org.apache.kafka.common.config.provider` | placeholder | value | `config.providers.NAME.param.…` |
+        |---|---|---|---|
+        | `EnvVarConfigProvider` (or Strimzi's `io.strimzi.kafka.EnvVarConfigProvider`) | `${NAME:VARIABLE}` | an environment variable | `allowlist.pattern`: a regular expression for the variables it may read |
+        | `FileConfigProvider` | `${NAME:FILE:KEY}` | a key of a properties file | `allowed.paths`: the files and directories it may read |
+        | `DirectoryConfigProvider` | `${NAME:DIRECTORY:FILE}` | the content of a file, such as a mounted Kubernetes secret | `allowed.paths` |
+
+        Declarations and placeholders work in the file, in `KAFKA_*` variables and in `--set`, and in the client properties
+        of the `chronik` command (`--command-config`, `-X`). A node resolves them once, when it starts. Other provider classes
+        cannot be loaded.
+
+        A placeholder is never used as the value. If its provider is not declared or has no value for it, the start fails
+        and names the setting, the placeholder and the cause; Kafka would keep the text. The same applies to a shell
+        variable that nothing expanded, such as `${PASSWORD}`. AlterConfigs and CreateTopics reject values with
+        placeholders. If a password really contains `${…}`, supply it through a provider: its values are used as they are.
+
+        Configuration errors do not quote a value that came from a provider. DescribeConfigs hides passwords and, like Kafka,
+        shows other settings with their resolved values.
+
         ## Listeners without TLS
 
         Whoever reaches a port without TLS and a login may do everything. So a listener that other machines can reach is
