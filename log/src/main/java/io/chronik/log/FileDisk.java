@@ -136,7 +136,8 @@ public final class FileDisk implements Disk {
 
     @Override
     public long totalBytes(Path path) throws IOException {
-        return Files.getFileStore(path).getTotalSpace();
+        long total = path.toFile().getTotalSpace();
+        return total > 0 ? total : Files.getFileStore(path).getTotalSpace();
     }
 
     @Override

@@ -41,7 +41,7 @@ final class LinuxCalls {
     private static final int POSIX_FADV_DONTNEED = 4;
 
     /// How Java reads the library's texts.
-    private static final Charset TEXT =
+    static final Charset TEXT =
             Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
 
     /// The functions of the library.

@@ -49,7 +49,7 @@ final class LinuxDirectWrites implements DirectWrites {
     /// Throws where there are none, and says why.
     static DirectWrites of(Path directory) throws IOException {
         LinuxCalls calls = LinuxCalls.here().orElseThrow(() -> new IOException("the process can not call Linux"));
-        String fileSystem = LinuxSyncFs.fileSystemOf(directory);
+        String fileSystem = MountTable.fileSystemOf(directory);
         if (!FILE_SYSTEMS.contains(fileSystem)) throw new IOException("not made for " + fileSystem);
         return new LinuxDirectWrites(calls, directory);
     }

@@ -1,7 +1,6 @@
 package io.chronik.log;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +15,6 @@ import org.slf4j.LoggerFactory;
 final class LinuxSyncFs implements Disk.FileSystemSync {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxSyncFs.class);
 
-    private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
     private static final Set<Path> TOLD = ConcurrentHashMap.newKeySet();
 
     private final LinuxCalls calls;
@@ -46,12 +44,7 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
 
     private static Optional<String> whyNot(Path directory) throws IOException {
         if (!System.getProperty("os.name", "").equals("Linux")) return Optional.of("there is no syncfs");
-        return WriteBackReports.whyNot(System.getProperty("os.version", ""), fileSystemOf(directory));
-    }
-
-    /// Its type.
-    static String fileSystemOf(Path directory) throws IOException {
-        return WriteBackReports.fileSystem(Files.readAllLines(MOUNTS), directory.toRealPath());
+        return WriteBackReports.whyNot(System.getProperty("os.version", ""), MountTable.fileSystemOf(directory));
     }
 
     /// Said once, although several ask.

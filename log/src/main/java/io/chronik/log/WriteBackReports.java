@@ -1,7 +1,5 @@
 package io.chronik.log;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -20,8 +18,6 @@ final class WriteBackReports {
 
     private static final int MINOR = 8;
     private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4}).*");
-    private static final Pattern ESCAPED = Pattern.compile("\\\\([0-7]{3})");
-    private static final int MOUNT_POINT = 4;
 
     private WriteBackReports() {}
 
@@ -36,30 +32,5 @@ final class WriteBackReports {
         }
         if (REPORTING.contains(fileSystem)) return Optional.empty();
         return Optional.of("syncfs is not known to report failed writes on " + fileSystem);
-    }
-
-    /// The type of the file system that holds `path`, which is absolute and without links. `mounts` are the lines of
-    /// `/proc/self/mountinfo`:
-    ///
-    ///     id parent major:minor root mount-point options [optional ...] - type source super-options
-    static String fileSystem(List<String> mounts, Path path) {
-        String found = "an unknown file system";
-        int depth = -1;
-        for (String mount : mounts) {
-            int separator = mount.indexOf(" - ");
-            String[] fields = mount.split(" ", MOUNT_POINT + 2);
-            if (separator < 0 || fields.length < MOUNT_POINT + 2) continue;
-            Path point = Path.of(unescaped(fields[MOUNT_POINT]));
-            // Of two at one place the later one covers the other.
-            if (!path.startsWith(point) || point.getNameCount() < depth) continue;
-            depth = point.getNameCount();
-            found = mount.substring(separator + 3).split(" ", 2)[0];
-        }
-        return found;
-    }
-
-    private static String unescaped(String field) {
-        return ESCAPED.matcher(field)
-                .replaceAll(octal -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(octal.group(1), 8))));
     }
 }

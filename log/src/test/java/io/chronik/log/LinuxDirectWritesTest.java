@@ -32,7 +32,7 @@ class LinuxDirectWritesTest {
 
     @BeforeEach
     void onAFileSystemThatHasThem() throws IOException {
-        assumeThat(LinuxSyncFs.fileSystemOf(directory)).isIn("ext4", "xfs");
+        assumeThat(MountTable.fileSystemOf(directory)).isIn("ext4", "xfs");
     }
 
     @Test

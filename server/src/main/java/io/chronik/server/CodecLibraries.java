@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +123,7 @@ final class CodecLibraries {
                 Files.deleteIfExists(Path.of(library));
                 Files.deleteIfExists(Path.of(library + ".lck"));
             }
-        } catch (IOException leftBehind) {
+        } catch (IOException | InvalidPathException leftBehind) {
             // The library deletes them at an orderly end.
         }
     }
