@@ -1,5 +1,7 @@
 package io.chronik.it;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +145,81 @@ class DistributionTest {
 
             assertThat(Files.readString(Path.of("/proc", Long.toString(sentinel), "maps")))
                     .contains(lib().toRealPath() + "/sentinel-");
+        }
+    }
+
+    /// The JVM would load machine code on a CPU that lacks the instructions of the one that built the distribution.
+    @Test
+    void noArchiveHoldsMachineCode() {
+        List<Path> archives = list(lib(), ".aot");
+        assertThat(archives).hasSizeGreaterThan(1).allSatisfy(archive -> {
+            String name = archive.getFileName().toString();
+            String module = name.startsWith("sentinel") ? "chronik-server-" : "chronik-cli-";
+            Path jar = list(lib(), ".jar").stream()
+                    .filter(file -> file.getFileName().toString().startsWith(module))
+                    .findFirst()
+                    .orElseThrow();
+            List<String> java = new ArrayList<>(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:AOTCache=" + archive,
+                    "-XX:AOTMode=on",
+                    "-XX:+UseCompactObjectHeaders",
+                    "-XX:+UseSerialGC",
+                    "--enable-native-access=ALL-UNNAMED",
+                    "-Xlog:aot+codecache*=debug"));
+            if (name.startsWith("commands")) java.add("--add-opens=java.management/java.lang.management=ALL-UNNAMED");
+            java.addAll(List.of("-cp", jar.toString(), "--version"));
+
+            assertThat(Command.run(LIMIT, java).expectSuccess().out()).doesNotContain("Read blob");
+        });
+    }
+
+    @Test
+    void flagsThatConflictWithTheLaunchersDefaultsReplaceThem() throws IOException {
+        Path file = Files.writeString(directory.resolve("flags"), "# of the operator\n-XX:+UseG1GC\n");
+        List<Map<String, String>> environments = List.of(
+                Map.of("KAFKA_OPTS", "-XX:+UseG1GC"),
+                Map.of("CHRONIK_OPTS", "-XX:+UseZGC"),
+                Map.of("KAFKA_OPTS", "@" + file),
+                Map.of("JDK_JAVA_OPTIONS", "-XX:+UseParallelGC"),
+                Map.of("JAVA_TOOL_OPTIONS", "-Xshare:off"),
+                Map.of("KAFKA_OPTS", "-Xshare:auto"),
+                Map.of("JAVA_TOOL_OPTIONS", "-Xms600m"));
+        List<String> help = List.of(home().resolve("bin/chronik").toString(), "--help");
+
+        assertThat(environments)
+                .allSatisfy(environment -> assertThat(Command.run(LIMIT, environment, "", help)
+                                .expectSuccess()
+                                .out())
+                        .startsWith("Usage"));
+    }
+
+    @Test
+    void aNodeRunsWithTheOperatorsCollectorAndNamesTheVariablesThatItDoesNotUse() {
+        try (NodeProcess node = node("first")
+                .environment("KAFKA_HEAP_OPTS", "-Xmx256m -XX:+UseG1GC -Xlog:gc")
+                .environment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:MaxGCPauseMillis=20")
+                .start()) {
+            assertThat(node.logLines())
+                    .anyMatch(line -> line.contains("Using G1"))
+                    .anyMatch(line -> line.contains("KAFKA_JVM_PERFORMANCE_OPTS is not used"));
+        }
+    }
+
+    /// As under systemd or cron. The shell spells the name, because this JVM may have no locale either.
+    @Test
+    void textBeyondAsciiReachesACommandWithoutALocale() {
+        try (NodeProcess node = node("first").start()) {
+            String script =
+                    "echo v | \"$0\" produce t -q -k $'Z\\xc3\\xbcrich' -b $1 && \"$0\" consume t -e -o json -b $1";
+            List<String> command =
+                    List.of("bash", "-c", script, home().resolve("bin/chronik").toString(), node.bootstrap());
+
+            String out = Command.run(LIMIT, Map.of("LC_ALL", "C"), "", command)
+                    .expectSuccess()
+                    .out();
+
+            assertThat(new String(out.getBytes(ISO_8859_1), UTF_8)).contains("Zürich");
         }
     }
 
