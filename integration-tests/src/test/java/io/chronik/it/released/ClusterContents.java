@@ -26,12 +26,16 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.jspecify.annotations.Nullable;
 
 /// All that clients can read from a cluster, as lines of text that can be compared: topics with ids and settings, the
-/// records of each partition as a hash, the committed offsets of each group.
+/// committed records of each partition as a hash, the committed offsets of each group, users and ACLs.
 final class ClusterContents {
     /// Look-ups by time ask for this one, in the middle of what the samples hold.
     private static final long LOOKUP_MS = 1_790_000_200_500L;
@@ -53,7 +57,8 @@ final class ClusterContents {
 
     private void read() {
         try (Admin admin = Clients.admin(node);
-                KafkaConsumer<byte[], byte[]> consumer = Clients.byteConsumer(node)) {
+                KafkaConsumer<byte[], byte[]> consumer =
+                        Clients.byteConsumer(node, "isolation.level", "read_committed", "fetch.max.wait.ms", 10)) {
             lines.add("cluster " + Clients.get(admin.describeCluster().clusterId()));
             Map<String, TopicDescription> topics = new TreeMap<>(Clients.get(
                     admin.describeTopics(Clients.get(admin.listTopics().names()))
@@ -67,6 +72,7 @@ final class ClusterContents {
                 }
             }
             groups(admin);
+            security(admin);
         }
     }
 
@@ -92,13 +98,11 @@ final class ClusterContents {
         consumer.seekToBeginning(one);
         Hash records = new Hash();
         Map<String, byte[]> live = new TreeMap<>();
-        while (consumer.position(partition) < end) {
-            for (ConsumerRecord<byte[], byte[]> record : Clients.poll(consumer, 1)) {
-                records.add(record);
-                if (record.value() == null) live.remove(HexFormat.of().formatHex(record.key()));
-                else if (record.key() != null) live.put(HexFormat.of().formatHex(record.key()), record.value());
-            }
-        }
+        Clients.readOn(consumer, record -> {
+            records.add(record);
+            if (record.value() == null) live.remove(HexFormat.of().formatHex(record.key()));
+            else if (record.key() != null) live.put(HexFormat.of().formatHex(record.key()), record.value());
+        });
         String known = "partition %s end=%d".formatted(partition, end);
         if (compacted) {
             // Cleaning goes on: only the newest value of each key is certain.
@@ -121,6 +125,32 @@ final class ClusterContents {
                             offsets.put(partition.toString(), offset.offset() + "'" + offset.metadata() + "'"));
             lines.add("group " + id + " " + offsets);
         }
+    }
+
+    private void security(Admin admin) {
+        new TreeMap<>(Clients.get(admin.describeUserScramCredentials().all()))
+                .forEach((user, description) -> description
+                        .credentialInfos()
+                        .forEach(info ->
+                                lines.add("user %s %s %d".formatted(user, info.mechanism(), info.iterations()))));
+        Clients.get(admin.describeAcls(AclBindingFilter.ANY).values()).stream()
+                .map(ClusterContents::line)
+                .sorted()
+                .forEach(lines::add);
+    }
+
+    private static String line(AclBinding acl) {
+        ResourcePattern pattern = acl.pattern();
+        AccessControlEntry entry = acl.entry();
+        return "acl %s %s %s %s %s %s %s"
+                .formatted(
+                        pattern.resourceType(),
+                        pattern.name(),
+                        pattern.patternType(),
+                        entry.principal(),
+                        entry.host(),
+                        entry.operation(),
+                        entry.permissionType());
     }
 
     /// SHA-256 over offsets, times, keys, values and headers, each with its length.

@@ -35,8 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each data directory that a released version has written opens whole: every record, setting and committed offset is
-/// there, and it goes on. `released/RELEASE/NAME.tar.zst` has the directories, `NAME.txt` what clients read from them
+/// Each data directory that a released version has written opens whole: every record, setting, committed offset, user
+/// and ACL is there, and it goes on. `released/RELEASE/NAME.tar.zst` has the directories, `NAME.txt` what clients read
+/// from them
 /// then; `-Dit.released.rewrite=DIRECTORY` writes these texts anew, for a new sample.
 @Tag("node")
 class ReleasedDataTest {
@@ -153,7 +154,7 @@ class ReleasedDataTest {
         return nodes.getFirst();
     }
 
-    /// Nothing may expire meanwhile, however old the sample is.
+    /// Nothing may expire meanwhile, however old the sample is. ACLs can only be listed with an authorizer.
     private void add(NodeProcess node, String data) {
         try {
             Files.createDirectories(node.directory());
@@ -161,6 +162,9 @@ class ReleasedDataTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        nodes.add(node.set("log.retention.ms", "-1").set("offsets.retention.minutes", "2147483647"));
+        nodes.add(node.set("log.retention.ms", "-1")
+                .set("offsets.retention.minutes", "2147483647")
+                .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .set("super.users", "User:ANONYMOUS"));
     }
 }

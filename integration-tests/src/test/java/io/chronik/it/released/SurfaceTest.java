@@ -5,38 +5,67 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
 import io.chronik.it.node.Clients;
-import io.chronik.it.node.Node;
+import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Pages;
+import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// What a released version offered is there: `released/RELEASE/surface.txt` lists its commands, options, metrics, HTTP
-/// routes and topic settings, one a line.
+/// routes, the fields of their JSON, and topic settings, one a line. Routes name a topic `t` and a group `g`.
 @Tag("node")
 class SurfaceTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released");
-    private static final String TOPIC = "surface";
+    private static final String TOPIC = "t";
+    private static final String GROUP = "g";
+
+    private static final Path DIRECTORY = TempDirs.create("chronik-it-surface");
+
+    /// Not the shared one: lists are compared by their first entry.
+    private static final NodeProcess NODE = Nodes.quick(NodeProcess.in(DIRECTORY));
+
+    /// Some metrics and fields exist only once there is a record, and a group that has had a member.
+    @BeforeAll
+    static void startAndUseANode() {
+        NODE.start();
+        try (var producer = Clients.producer(NODE);
+                var consumer = Clients.consumer(NODE, "group.id", GROUP)) {
+            Clients.get(producer.send(new ProducerRecord<>(TOPIC, 0, null, "value")));
+            consumer.subscribe(List.of(TOPIC));
+            Clients.poll(consumer, 1);
+            consumer.commitSync();
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        NODE.close();
+        TempDirs.delete(DIRECTORY);
+    }
 
     /// The lines of all releases that begin with `kind`, without it.
     private static List<String> offered(String kind) throws IOException {
@@ -101,43 +130,49 @@ class SurfaceTest {
 
     @Test
     void allMetricsAndRoutesAreServedOnceANodeIsUsed() throws IOException {
-        Node node = Nodes.shared();
-        use(node);
         assertThat(offered("route"))
                 .isNotEmpty()
-                .allSatisfy(route -> assertThat(page(node, route).statusCode()).isEqualTo(200));
+                .allSatisfy(route -> assertThat(page(route).statusCode()).isEqualTo(200));
         List<String> metrics = offered("metric");
         assertThat(metrics).hasSizeGreaterThan(90);
-        Awaitility.await("all metrics")
-                .untilAsserted(() -> assertThat(types(node)).containsAll(metrics));
+        Awaitility.await("all metrics").untilAsserted(() -> assertThat(types()).containsAll(metrics));
+    }
+
+    @Test
+    void allFieldsOfTheRoutesAreThere() throws IOException {
+        List<String> fields = offered("field");
+        assertThat(fields).hasSizeGreaterThan(100);
+        Set<String> routes = fields.stream().map(line -> words(line).getFirst()).collect(Collectors.toSet());
+        Awaitility.await("all fields")
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(routes.stream().flatMap(SurfaceTest::fields)).containsAll(fields));
+    }
+
+    /// ROUTE NAME of each field of the route's JSON, two levels deep.
+    private static Stream<String> fields(String route) {
+        List<String> names = new ArrayList<>();
+        JsonMapper.shared().readTree(page(route).body()).forEachEntry((name, value) -> {
+            names.add(name);
+            JsonNode inner = value.isArray() ? value.path(0) : value;
+            inner.propertyNames().forEach(innerName -> names.add(name + "." + innerName));
+        });
+        return names.stream().map(name -> route + " " + name);
     }
 
     @Test
     void allTopicSettingsAreThere() throws IOException {
-        Node node = Nodes.shared();
-        use(node);
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, TOPIC);
-        try (var admin = Clients.admin(node)) {
+        try (var admin = Clients.admin(NODE)) {
             Config all = requireNonNull(
                     Clients.get(admin.describeConfigs(List.of(topic)).all()).get(topic));
             assertThat(all.entries()).extracting(ConfigEntry::name).containsAll(offered("topic setting"));
         }
     }
 
-    /// Some metrics exist once there is a record and a group.
-    private static void use(Node node) {
-        try (var producer = Clients.producer(node);
-                var admin = Clients.admin(node)) {
-            Clients.get(producer.send(new ProducerRecord<>(TOPIC, "value")));
-            Clients.get(admin.alterConsumerGroupOffsets(
-                            TOPIC, Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(1)))
-                    .all());
-        }
-    }
-
     /// NAME TYPE of each metric.
-    private static Set<String> types(Node node) {
-        return page(node, "/metrics")
+    private static Set<String> types() {
+        return page("/metrics")
                 .body()
                 .lines()
                 .filter(line -> line.startsWith("# TYPE "))
@@ -145,7 +180,7 @@ class SurfaceTest {
                 .collect(Collectors.toSet());
     }
 
-    private static HttpResponse<String> page(Node node, String route) {
-        return Pages.get(Node.HOST + ":" + (node.port() + 2), route);
+    private static HttpResponse<String> page(String route) {
+        return Pages.get(NODE.httpAddress(), route);
     }
 }
