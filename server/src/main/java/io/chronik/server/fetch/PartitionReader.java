@@ -5,6 +5,7 @@ import io.chronik.log.LogFailure;
 import io.chronik.log.LogSlice;
 import io.chronik.log.LogView;
 import io.chronik.log.OffsetOutOfRange;
+import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ErrorMapping;
@@ -107,10 +108,9 @@ final class PartitionReader {
     }
 
     private FetchedPartition read(FetchTarget target, int leftBytes, boolean atLeastOne, Client client) {
-        if (client.mayRead() != null && !mayRead(target, client.byId(), client.mayRead())) {
-            PartitionData refused = failed(target, Errors.TOPIC_AUTHORIZATION_FAILED);
-            return new FetchedPartition(target, target.topic(), refused, null, null);
-        }
+        Errors denial = client.mayRead() == null ? Errors.NONE : authorize(target, client.byId(), client.mayRead());
+        if (denial != Errors.NONE)
+            return new FetchedPartition(target, target.topic(), failed(target, denial), null, null);
         PartitionLookup.Found found = client.byId()
                 ? lookup.find(target.topicId(), target.partition())
                 : lookup.find(target.topic(), target.topicId(), target.partition());
@@ -125,13 +125,13 @@ final class PartitionReader {
         };
     }
 
-    /// Whether a topic that is not there may be read depends on its name; an id of none is refused as such.
-    private boolean mayRead(FetchTarget target, boolean byId, Predicate<String> mayRead) {
-        if (!byId) return mayRead.test(target.topic());
-        return lookup.image()
-                .topic(target.topicId())
-                .map(topic -> mayRead.test(topic.name()))
-                .orElse(true);
+    /// An unknown id is rejected here: a second lookup could find a new topic that nobody has authorized.
+    private Errors authorize(FetchTarget target, boolean byId, Predicate<String> mayRead) {
+        String name = byId
+                ? lookup.image().topic(target.topicId()).map(TopicImage::name).orElse(null)
+                : target.topic();
+        if (name == null) return Errors.UNKNOWN_TOPIC_ID;
+        return mayRead.test(name) ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
     }
 
     private PartitionData read(

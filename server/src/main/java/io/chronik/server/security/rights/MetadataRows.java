@@ -28,6 +28,7 @@ import org.apache.kafka.common.resource.ResourceType;
 /// What there is: topics, partitions and nodes. Topics that a client may not describe are not shown to it, and it does
 /// not learn whether those that it names exist.
 final class MetadataRows {
+    private static final short FIRST_METADATA_BY_ID = 12;
     private static final Right DESCRIBE = Right.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
     private static final Right CREATE =
             Right.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
@@ -66,32 +67,44 @@ final class MetadataRows {
 
     private static void narrow(
             Passage<MetadataRequestData, MetadataResponseData> passage, Collection<MetadataRequestTopic> topics) {
-        Ground ground = passage.ground();
-        boolean creates = ground.autoCreate() && passage.asked().allowAutoTopicCreation();
-        List<Refused<MetadataRequestTopic>> refused = Step.takeOut(
-                topics,
-                (topic, _) -> {
-                    String name = ground.topicName(topic.name() == null ? "" : topic.name(), topic.topicId());
-                    // Neither a name nor an id, or the id of none: not for this table to say.
-                    if (name == null || (topic.name() == null && topic.topicId().equals(Uuid.ZERO_UUID))) return null;
-                    if (!passage.access().sees(DESCRIBE.on(name))) return DESCRIBE.on(name);
-                    return creates && !ground.hasTopic(name) && Topic.isValid(name) ? CREATE.on(name) : null;
-                },
-                passage);
+        Set<String> toCreate = new HashSet<>(0);
+        List<Refused<MetadataRequestTopic>> refused =
+                Step.takeOutFailing(topics, (topic, _) -> check(topic, passage, toCreate), passage);
+        // Otherwise the handler would create a topic that is deleted after this check, without CREATE.
+        if (toCreate.isEmpty()) passage.asked().setAllowAutoTopicCreation(false);
         if (refused.isEmpty()) return;
         passage.tookOut(() -> refused.forEach(one -> topics.add(one.part())));
         // In version 0, no topic stands for all.
         boolean asksForAll = topics.isEmpty() && passage.version() == 0;
         passage.change(answer -> {
             if (asksForAll) answer.topics().clear();
-            refused.forEach(one -> answer.topics().add(refused(one.part())));
+            refused.stream().distinct().forEach(one -> answer.topics().add(rejected(one.part(), one.error())));
         });
     }
 
-    private static MetadataResponseTopic refused(MetadataRequestTopic topic) {
+    /// Adds the topic to `toCreate` when the request is allowed to create it, and will.
+    private static Errors check(
+            MetadataRequestTopic topic, Passage<MetadataRequestData, ?> passage, Set<String> toCreate) {
+        // An id in a version without ids, or neither a name nor an id: the handler rejects the whole request.
+        if (!topic.topicId().equals(Uuid.ZERO_UUID))
+            return passage.version() < FIRST_METADATA_BY_ID
+                    ? Errors.NONE
+                    : passage.checkTopic(DESCRIBE, true, "", topic.topicId());
+        String name = topic.name();
+        if (name == null) return Errors.NONE;
+        Errors error = passage.check(DESCRIBE.on(name));
+        Ground ground = passage.ground();
+        boolean creates = ground.autoCreate() && passage.asked().allowAutoTopicCreation();
+        if (error != Errors.NONE || !creates || ground.hasTopic(name) || !Topic.isValid(name)) return error;
+        error = passage.check(CREATE.on(name));
+        if (error == Errors.NONE) toCreate.add(name);
+        return error;
+    }
+
+    private static MetadataResponseTopic rejected(MetadataRequestTopic topic, Errors error) {
         boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
         return new MetadataResponseTopic()
-                .setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
+                .setErrorCode(error.code())
                 .setName(byId ? null : topic.name())
                 .setTopicId(topic.topicId());
     }

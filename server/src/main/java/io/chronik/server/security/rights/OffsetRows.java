@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
@@ -31,6 +32,8 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.OffsetCommitResponse;
+import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -52,26 +55,28 @@ final class OffsetRows {
                 Step.whole(
                         GroupRows.READ,
                         passage -> GroupRows.READ.on(passage.asked().groupId())),
-                Step.parts(
+                Step.checkedParts(
                         List.of(READ_TOPIC),
                         OffsetCommitRequestData::topics,
-                        (topic, passage) -> {
-                            String name = passage.ground().topicName(topic.name(), topic.topicId());
-                            return name == null ? null : READ_TOPIC.on(name);
-                        },
+                        (topic, passage) -> passage.checkTopic(
+                                READ_TOPIC,
+                                OffsetCommitResponse.useTopicIds(passage.version()),
+                                topic.name(),
+                                topic.topicId()),
                         false,
-                        (answer, refused) -> answer.setTopics(joined(
-                                answer.topics(),
-                                each(
-                                        refused,
-                                        (topic, error) -> new OffsetCommitResponseTopic()
-                                                .setName(topic.name())
-                                                .setTopicId(topic.topicId())
-                                                .setPartitions(topic.partitions().stream()
-                                                        .map(partition -> new OffsetCommitResponsePartition()
-                                                                .setPartitionIndex(partition.partitionIndex())
-                                                                .setErrorCode(error.code()))
-                                                        .toList()))))));
+                        (answer, refused) ->
+                                answer.setTopics(joined(each(refused, OffsetRows::rejectedTopic), answer.topics()))));
+    }
+
+    private static OffsetCommitResponseTopic rejectedTopic(OffsetCommitRequestTopic topic, Errors error) {
+        return new OffsetCommitResponseTopic()
+                .setName(topic.name())
+                .setTopicId(topic.topicId())
+                .setPartitions(topic.partitions().stream()
+                        .map(partition -> new OffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setErrorCode(error.code()))
+                        .toList());
     }
 
     /// An error of the group counts for all that was asked of it.
@@ -171,18 +176,15 @@ final class OffsetRows {
         if (group.topics() == null)
             return (answer, access) -> answer.setTopics(answer.topics().stream()
                     .filter(topic -> {
-                        String name = passage.ground().topicName(topic.name(), topic.topicId());
+                        String name =
+                                topic.name().isEmpty() ? passage.ground().topicName(topic.topicId()) : topic.name();
                         return name != null && access.sees(DESCRIBE_TOPIC.on(name));
                     })
                     .toList());
         List<OffsetFetchRequestTopics> topics = group.topics();
-        List<Refused<OffsetFetchRequestTopics>> refused = Step.takeOut(
-                topics,
-                (topic, _) -> {
-                    String name = passage.ground().topicName(topic.name(), topic.topicId());
-                    return name == null ? null : DESCRIBE_TOPIC.on(name);
-                },
-                passage);
+        boolean byId = OffsetFetchRequest.useTopicIds(passage.version());
+        List<Refused<OffsetFetchRequestTopics>> refused = Step.takeOutFailing(
+                topics, (topic, _) -> passage.checkTopic(DESCRIBE_TOPIC, byId, topic.name(), topic.topicId()), passage);
         if (!refused.isEmpty()) passage.tookOut(() -> refused.forEach(one -> topics.add(one.part())));
         return (answer, _) -> {
             if (refused.isEmpty() || answer.errorCode() != Errors.NONE.code()) return;

@@ -6,6 +6,7 @@ import io.chronik.server.net.ForwardedRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -49,6 +50,20 @@ final class Passage<Q extends ApiMessage, A extends ApiMessage> extends Forwarde
 
     Ground ground() {
         return ground;
+    }
+
+    /// `NONE` when `ask` is allowed, otherwise the error for the client.
+    Errors check(Ask ask) {
+        return access.may(ask) ? Errors.NONE : ask.right().missing();
+    }
+
+    /// Checks a topic that the request names by id in the versions where `name` is not on the wire.
+    ///
+    /// An unknown id is rejected here. It must not reach the handler, whose metadata can be newer: the handler
+    /// would find a topic that nobody has authorized.
+    Errors checkTopic(Right right, boolean byId, String name, Uuid id) {
+        String resolved = byId ? ground.topicName(id) : name;
+        return resolved == null ? Errors.UNKNOWN_TOPIC_ID : check(right.on(resolved));
     }
 
     boolean isAnswered() {
@@ -108,7 +123,7 @@ final class Passage<Q extends ApiMessage, A extends ApiMessage> extends Forwarde
     @Override
     public void replyNothing() {
         if (takenOut.isEmpty()) request.replyNothing();
-        else request.close("produce with acks=0 is not authorized for all of its topics");
+        else request.close("produce with acks=0 is not authorized for all of its topics, or has an unknown topic id");
     }
 
     @Override

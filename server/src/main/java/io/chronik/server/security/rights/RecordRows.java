@@ -44,6 +44,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /// Records: written, read, deleted, and where they are.
 final class RecordRows {
+    private static final short FIRST_PRODUCE_BY_ID = 13;
     private static final Right READ = Right.of(ResourceType.TOPIC, AclOperation.READ);
     private static final Right WRITE = Right.of(ResourceType.TOPIC, AclOperation.WRITE);
     private static final Right DELETE = Right.of(ResourceType.TOPIC, AclOperation.DELETE);
@@ -65,13 +66,11 @@ final class RecordRows {
                             ? null
                             : WRITE_TRANSACTION.on(transaction);
                 }),
-                Step.parts(
+                Step.checkedParts(
                         List.of(WRITE),
                         ProduceRequestData::topicData,
-                        (topic, passage) -> {
-                            String name = passage.ground().topicName(topic.name(), topic.topicId());
-                            return name == null ? null : WRITE.on(name);
-                        },
+                        (topic, passage) -> passage.checkTopic(
+                                WRITE, passage.version() >= FIRST_PRODUCE_BY_ID, topic.name(), topic.topicId()),
                         false,
                         (answer, refused) -> refused.forEach(one -> answer.responses()
                                 .add(new TopicProduceResponse()

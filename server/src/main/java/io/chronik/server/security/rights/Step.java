@@ -32,6 +32,12 @@ record Step<Q extends ApiMessage, A extends ApiMessage>(List<Need> needs, Consum
         Ask of(P part, Passage<Q, A> passage);
     }
 
+    /// Decides about one part of a request: `NONE` leaves it to the handler, any other error is its response.
+    @FunctionalInterface
+    interface PartCheck<Q extends ApiMessage, A extends ApiMessage, P> {
+        Errors of(P part, Passage<Q, A> passage);
+    }
+
     /// A part of a request that its sender has no right to.
     record Refused<P>(P part, Errors error) {}
 
@@ -52,13 +58,23 @@ record Step<Q extends ApiMessage, A extends ApiMessage>(List<Need> needs, Consum
             PartAsking<Q, A, P> asking,
             boolean evenForNothing,
             BiConsumer<A, List<Refused<P>>> add) {
+        return checkedParts(rights, parts, checking(asking), evenForNothing, add);
+    }
+
+    /// The same for parts that can also be rejected for another reason than a missing permission.
+    static <Q extends ApiMessage, A extends ApiMessage, P> Step<Q, A> checkedParts(
+            List<Right> rights,
+            Function<Q, ? extends @Nullable Collection<P>> parts,
+            PartCheck<Q, A, P> check,
+            boolean evenForNothing,
+            BiConsumer<A, List<Refused<P>>> add) {
         List<Need> needs = rights.stream()
                 .map(right -> new Need(right, Without.PART_REFUSED))
                 .toList();
         return new Step<>(needs, passage -> {
             Collection<P> all = parts.apply(passage.asked());
             if (all == null) return;
-            List<Refused<P>> refused = takeOut(all, asking, passage);
+            List<Refused<P>> refused = takeOutFailing(all, check, passage);
             if (refused.isEmpty()) return;
             passage.change(answer -> add.accept(answer, refused));
             passage.tookOut(() -> refused.forEach(one -> all.add(one.part())));
@@ -85,14 +101,27 @@ record Step<Q extends ApiMessage, A extends ApiMessage>(List<Need> needs, Consum
 
     static <Q extends ApiMessage, A extends ApiMessage, P> List<Refused<P>> takeOut(
             Collection<P> all, PartAsking<Q, A, P> asking, Passage<Q, A> passage) {
+        return takeOutFailing(all, checking(asking), passage);
+    }
+
+    static <Q extends ApiMessage, A extends ApiMessage, P> List<Refused<P>> takeOutFailing(
+            Collection<P> all, PartCheck<Q, A, P> check, Passage<Q, A> passage) {
         List<Refused<P>> refused = new ArrayList<>(0);
         all.removeIf(part -> {
-            Ask ask = asking.of(part, passage);
-            if (ask == null || passage.access().may(ask)) return false;
-            refused.add(new Refused<>(part, ask.right().missing()));
+            Errors error = check.of(part, passage);
+            if (error == Errors.NONE) return false;
+            refused.add(new Refused<>(part, error));
             return true;
         });
         return refused;
+    }
+
+    private static <Q extends ApiMessage, A extends ApiMessage, P> PartCheck<Q, A, P> checking(
+            PartAsking<Q, A, P> asking) {
+        return (part, passage) -> {
+            Ask ask = asking.of(part, passage);
+            return ask == null ? Errors.NONE : passage.check(ask);
+        };
     }
 
     /// What has not the right is not in the answer: `keep` removes all whose name does not pass.

@@ -5,9 +5,7 @@ import static io.chronik.server.security.rights.Step.joined;
 
 import io.chronik.server.security.rights.Need.Without;
 import io.chronik.server.security.rights.Step.Refused;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
@@ -26,6 +24,7 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicRe
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 
 /// Topics: made, grown, deleted.
 final class TopicRows {
@@ -36,6 +35,7 @@ final class TopicRows {
             Right.of(ResourceType.TOPIC, AclOperation.DELETE).orOnCluster(AclOperation.DELETE);
     private static final Right DESCRIBE =
             Right.of(ResourceType.TOPIC, AclOperation.DESCRIBE).orOnCluster(AclOperation.DELETE);
+    private static final Right DELETE_ANY = Right.onCluster(AclOperation.DELETE);
     private static final Right ALTER = Right.of(ResourceType.TOPIC, AclOperation.ALTER);
 
     private TopicRows() {}
@@ -81,52 +81,60 @@ final class TopicRows {
     }
 
     /// Without DESCRIBE nobody learns whether a name exists, nor the name that goes with an id.
+    ///
+    /// The controller can know a topic before this node does. So a topic that is unknown here is forwarded only for
+    /// a client that would be allowed to delete it.
     private static Row<DeleteTopicsRequestData, DeleteTopicsResponseData> delete() {
         List<Need> needs = List.of(new Need(DELETE, Without.PART_REFUSED), new Need(DESCRIBE, Without.PART_REFUSED));
         return Row.changing(
                 ApiKeys.DELETE_TOPICS,
-                Step.parts(
+                Step.checkedParts(
                         List.of(DELETE),
                         DeleteTopicsRequestData::topicNames,
-                        (name, passage) -> toDelete(name, passage),
+                        TopicRows::checkDeletionByName,
                         false,
                         (answer, refused) -> answer.responses()
-                                .addAll(each(refused, (name, error) -> refused(name, Uuid.ZERO_UUID)))),
+                                .addAll(each(refused, (name, error) -> rejected(name, Uuid.ZERO_UUID, error)))),
                 new Step<>(needs, passage -> {
-                    Map<DeleteTopicState, DeletableTopicResult> answers = new HashMap<>();
                     List<DeleteTopicState> all = passage.asked().topics();
-                    if (all.isEmpty()) return;
-                    List<Refused<DeleteTopicState>> refused = Step.takeOut(
-                            all,
-                            (topic, _) -> {
-                                if (topic.name() != null) {
-                                    if (!topic.topicId().equals(Uuid.ZERO_UUID)) return null;
-                                    answers.put(topic, refused(topic.name(), Uuid.ZERO_UUID));
-                                    return toDelete(topic.name(), passage);
-                                }
-                                String name = passage.ground().topicName(topic.topicId());
-                                if (name == null) return null;
-                                boolean known = passage.access().sees(DESCRIBE.on(name));
-                                answers.put(topic, refused(known ? name : null, topic.topicId()));
-                                return DELETE.on(name);
-                            },
-                            passage);
+                    List<Refused<DeleteTopicState>> refused =
+                            Step.takeOutFailing(all, TopicRows::checkDeletion, passage);
                     if (refused.isEmpty()) return;
-                    passage.change(
-                            answer -> refused.forEach(one -> answer.responses().add(answers.get(one.part()))));
+                    List<DeletableTopicResult> results = each(
+                            refused, (topic, error) -> rejected(shownName(topic, passage), topic.topicId(), error));
+                    passage.change(answer -> answer.responses().addAll(results));
                     passage.tookOut(() -> refused.forEach(one -> all.add(one.part())));
                     if (all.isEmpty()) passage.leftNothing();
                 }));
     }
 
-    /// Who may know that a topic is not there is told so.
-    private static Ask toDelete(String name, Passage<?, ?> passage) {
-        boolean known = passage.access().sees(DESCRIBE.on(name));
-        return known && passage.ground().hasTopic(name) ? DELETE.on(name) : DESCRIBE.on(name);
+    private static Errors checkDeletion(DeleteTopicState topic, Passage<?, ?> passage) {
+        boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
+        // Both a name and an id, or neither: the controller rejects it as invalid.
+        if (byId == (topic.name() != null)) return Errors.NONE;
+        if (!byId) return checkDeletionByName(topic.name(), passage);
+        String name = passage.ground().topicName(topic.topicId());
+        if (name != null) return passage.check(DELETE.on(name));
+        return passage.access().sees(DELETE_ANY.onIt()) ? Errors.NONE : Errors.UNKNOWN_TOPIC_ID;
     }
 
-    private static DeletableTopicResult refused(@org.jspecify.annotations.Nullable String name, Uuid id) {
-        Errors error = Errors.TOPIC_AUTHORIZATION_FAILED;
+    private static Errors checkDeletionByName(String name, Passage<?, ?> passage) {
+        if (!passage.access().sees(DESCRIBE.on(name))) {
+            Errors error = passage.check(DESCRIBE.on(name));
+            if (error != Errors.NONE) return error;
+        }
+        return passage.ground().hasTopic(name) || passage.access().sees(DELETE.on(name))
+                ? passage.check(DELETE.on(name))
+                : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    private static @Nullable String shownName(DeleteTopicState topic, Passage<?, ?> passage) {
+        if (topic.name() != null) return topic.name();
+        String name = passage.ground().topicName(topic.topicId());
+        return name != null && passage.access().sees(DESCRIBE.on(name)) ? name : null;
+    }
+
+    private static DeletableTopicResult rejected(@Nullable String name, Uuid id, Errors error) {
         return new DeletableTopicResult()
                 .setName(name)
                 .setTopicId(id)

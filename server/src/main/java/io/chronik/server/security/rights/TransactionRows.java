@@ -31,6 +31,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
 import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
+import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// Producers' ids and their transactions.
@@ -136,21 +137,28 @@ final class TransactionRows {
                 Step.whole(
                         GroupRows.READ,
                         passage -> GroupRows.READ.on(passage.asked().groupId())),
-                Step.parts(
-                        READ_TOPIC,
+                Step.checkedParts(
+                        List.of(READ_TOPIC),
                         TxnOffsetCommitRequestData::topics,
-                        TxnOffsetCommitRequestTopic::name,
-                        (answer, refused) -> answer.setTopics(joined(
-                                answer.topics(),
-                                each(
-                                        refused,
-                                        (topic, error) -> new TxnOffsetCommitResponseTopic()
-                                                .setName(topic.name())
-                                                .setPartitions(topic.partitions().stream()
-                                                        .map(partition -> new TxnOffsetCommitResponsePartition()
-                                                                .setPartitionIndex(partition.partitionIndex())
-                                                                .setErrorCode(error.code()))
-                                                        .toList()))))));
+                        (topic, passage) -> passage.checkTopic(
+                                READ_TOPIC,
+                                TxnOffsetCommitResponse.useTopicIds(passage.version()),
+                                topic.name(),
+                                topic.topicId()),
+                        false,
+                        (answer, refused) -> answer.setTopics(
+                                joined(each(refused, TransactionRows::rejectedTopic), answer.topics()))));
+    }
+
+    private static TxnOffsetCommitResponseTopic rejectedTopic(TxnOffsetCommitRequestTopic topic, Errors error) {
+        return new TxnOffsetCommitResponseTopic()
+                .setName(topic.name())
+                .setTopicId(topic.topicId())
+                .setPartitions(topic.partitions().stream()
+                        .map(partition -> new TxnOffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setErrorCode(error.code()))
+                        .toList());
     }
 
     private static Row<DescribeTransactionsRequestData, DescribeTransactionsResponseData> describe() {
