@@ -8,6 +8,7 @@ import io.chronik.server.api.Apis;
 import io.chronik.server.api.ControllerHandlers;
 import io.chronik.server.api.DescribeClusterHandler;
 import io.chronik.server.api.Guard;
+import io.chronik.server.api.LongRequests;
 import io.chronik.server.api.NodeHandlers;
 import io.chronik.server.api.PartitionLookup;
 import io.chronik.server.api.RaftHandler;
@@ -45,7 +46,7 @@ record InternalListenerApis(
         apis.add(ApiKeys.FETCH, fetch(raft));
         apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(controller, addresses));
         new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS).forEach((api, handler) -> {
-            if (!RaftHandler.APIS.contains(api)) apis.add(api, handler);
+            if (!RaftHandler.APIS.contains(api)) apis.add(api, LongRequests.offLoop(handler));
         });
         var identity = quorum.identity();
         return apis.build(new ApiVersionsHandler.Identity(

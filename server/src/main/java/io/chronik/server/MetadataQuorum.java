@@ -14,7 +14,9 @@ import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.RaftTransport;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.metrics.Metrics;
@@ -22,9 +24,11 @@ import org.apache.kafka.common.metrics.Metrics;
 /// Everything about metadata that runs on a node, put together: the Raft host, the image it builds, the controller.
 public final class MetadataQuorum implements AutoCloseable {
     private static final long PUBLISHER_TIMEOUT_S = 10;
+    private static final long DECIDER_IDLE_S = 30;
 
     private final NodeIdentity identity;
     private final ExecutorService publisher;
+    private final ExecutorService decider;
     private final AppliedImage image;
     private final RaftHost raft;
     private final ControllerService controller;
@@ -32,12 +36,14 @@ public final class MetadataQuorum implements AutoCloseable {
     private MetadataQuorum(
             NodeIdentity identity,
             ExecutorService publisher,
+            ExecutorService decider,
             AppliedImage image,
             RaftHost raft,
             ControllerService controller) {
         this.identity = identity;
         this.image = image;
         this.publisher = publisher;
+        this.decider = decider;
         this.raft = raft;
         this.controller = controller;
     }
@@ -77,14 +83,23 @@ public final class MetadataQuorum implements AutoCloseable {
                 Thread.ofPlatform().daemon().name("chronik-images").factory());
         AppliedImage image = new AppliedImage(event -> handOver(publisher, () -> listeners.execute(event)));
         RaftHost raft = new RaftHost(identity, directory, raftSettings, transport, timers, image, onFatal);
-        ControllerService controller = new ControllerService(lane, identity, raft, image, controllerSettings, catalog);
+        // Has a thread only while there are requests to decide.
+        ExecutorService decider = new ThreadPoolExecutor(
+                0,
+                1,
+                DECIDER_IDLE_S,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name("chronik-controller").factory());
+        ControllerService controller = new ControllerService(
+                lane, work -> handOver(decider, work), identity, raft, image, controllerSettings, catalog);
         raft.start(controller);
-        return new MetadataQuorum(identity, publisher, image, raft, controller);
+        return new MetadataQuorum(identity, publisher, decider, image, raft, controller);
     }
 
-    private static void handOver(ExecutorService publisher, Runnable event) {
+    private static void handOver(ExecutorService thread, Runnable event) {
         try {
-            publisher.execute(event);
+            thread.execute(event);
         } catch (RejectedExecutionException closing) {
             event.run(); // The node is stopping: who still waits is told here.
         }
@@ -123,6 +138,7 @@ public final class MetadataQuorum implements AutoCloseable {
     @Override
     public void close() {
         raft.close();
+        decider.shutdown();
         publisher.shutdown();
         try {
             publisher.awaitTermination(PUBLISHER_TIMEOUT_S, TimeUnit.SECONDS);

@@ -16,6 +16,7 @@ import io.chronik.server.api.FetchMeter;
 import io.chronik.server.api.Guard;
 import io.chronik.server.api.LeaderHints;
 import io.chronik.server.api.ListOffsetsHandler;
+import io.chronik.server.api.LongRequests;
 import io.chronik.server.api.MetadataHandler;
 import io.chronik.server.api.OffsetForLeaderEpochHandler;
 import io.chronik.server.api.OwnSettings;
@@ -59,7 +60,7 @@ record NodeApis(
     }
 
     private Apis build(Guard guard, ReadRights rights, FetchMeter fetched) {
-        Apis.Builder apis = new Apis.Builder(guard);
+        Apis.Builder apis = new Apis.Builder(new LongRequests(guard, metadata::image));
         addRecords(apis, rights, fetched);
         addDescriptions(apis);
         coordinators.handlers().forEach((api, handler) -> apis.add(api, watch.seeing(api, handler)));

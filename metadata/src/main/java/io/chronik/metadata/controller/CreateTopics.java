@@ -53,7 +53,12 @@ public final class CreateTopics {
     private final Map<String, String> namesByCollision;
     private final List<Command> commands = new ArrayList<>();
     private final PartitionQuota quota;
+    /// Topics with the same inputs share one list, or the response to a large request would take many megabytes.
+    private final Map<ConfigInputs, List<CreatableTopicConfigs>> describedConfigs = new HashMap<>();
     private ClusterImage image;
+
+    /// All that the effective configs of two topics can differ by.
+    private record ConfigInputs(Map<String, String> own, int replicationFactor) {}
 
     private CreateTopics(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, PartitionQuota quota) {
         this.image = image;
@@ -123,15 +128,17 @@ public final class CreateTopics {
     }
 
     private CreatableTopicResult created(TopicImage topic) {
+        int replicationFactor = topic.partitions().getFirst().replicas().size();
+        Map<String, String> own = image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()));
         return new CreatableTopicResult()
                 .setName(topic.name())
                 .setTopicId(topic.id())
                 .setErrorCode(Errors.NONE.code())
                 .setErrorMessage(null)
                 .setNumPartitions(topic.partitions().size())
-                .setReplicationFactor(
-                        (short) topic.partitions().getFirst().replicas().size())
-                .setConfigs(effectiveConfigs(topic.name()));
+                .setReplicationFactor((short) replicationFactor)
+                .setConfigs(describedConfigs.computeIfAbsent(
+                        new ConfigInputs(own, replicationFactor), _ -> effectiveConfigs(topic.name())));
     }
 
     /// Sorted by name (KIP-525).

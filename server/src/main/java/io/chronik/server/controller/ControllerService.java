@@ -10,6 +10,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Membership;
 import io.chronik.metadata.controller.Registration;
 import io.chronik.server.controller.ControllerRequest.Grounds;
+import io.chronik.server.controller.DecisionQueue.Origin;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.quorum.MetadataLog;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
@@ -39,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The controller's I/O side: runs decisions one at a time on its lane, proposes what they yield, and replies once
-/// it is committed and applied on this node.
+/// The controller's I/O side: runs decisions one at a time ([DecisionQueue]), proposes what they yield, and replies
+/// once it is committed and applied on this node.
 ///
 /// A decision sees all decisions before it, committed or not: it works on the *newest* image, which is the
 /// committed one with everything proposed since on top. That is right because proposals are committed in order or,
@@ -66,6 +68,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final AtomicInteger pending = new AtomicInteger();
     private final ControllerTimes times;
     private final ChangeLimits limits;
+    private final DecisionQueue decisions;
     private Role role = new Role.Starting(new ArrayList<>());
     /// The last one that was known.
     private int lastController = NO_LEADER;
@@ -85,6 +88,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                 implements Role {}
     }
 
+    /// Makes every decision on `lane`, for a simulation that has one thread.
     public ControllerService(
             Lane lane,
             NodeIdentity identity,
@@ -92,7 +96,20 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             AppliedImage image,
             ControllerSettings settings,
             ConfigCatalog catalog) {
+        this(lane, null, identity, raft, image, settings, catalog);
+    }
+
+    /// Decides about requests on `decider`.
+    public ControllerService(
+            Lane lane,
+            @Nullable Executor decider,
+            NodeIdentity identity,
+            MetadataLog raft,
+            AppliedImage image,
+            ControllerSettings settings,
+            ConfigCatalog catalog) {
         this.lane = lane;
+        this.decisions = new DecisionQueue(lane, decider);
         this.identity = identity;
         this.raft = raft;
         this.image = image;
@@ -138,10 +155,18 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             ControllerRequest<Q, A> what, Q request) {
         return switch (what.work()) {
             case ControllerRequest.Work.Decide<Q, A>(var decider) ->
-                decide(newest -> decider.decide(request, new Grounds(newest, settings, catalog, limits)));
+                decide(
+                        originOf(what),
+                        newest -> decider.decide(request, new Grounds(newest, settings, catalog, limits)));
             case ControllerRequest.Work.AskQuorum<Q, A>(var completed) ->
                 askQuorum(what.api(), completed.apply(request, image.current()));
         };
+    }
+
+    private static Origin originOf(ControllerRequest<?, ?> what) {
+        return ControllerRequests.OF_NODES.stream().anyMatch(row -> row.api() == what.api())
+                ? Origin.NODE
+                : Origin.CLIENT;
     }
 
     /// Who does not lead the quorum says so in the answer itself.
@@ -281,6 +306,10 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     }
 
     private <R> CompletableFuture<R> decide(Function<ClusterImage, Decision<R>> decision) {
+        return decide(Origin.CONTROLLER, decision);
+    }
+
+    private <R> CompletableFuture<R> decide(Origin origin, Function<ClusterImage, Decision<R>> decision) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         if (pending.incrementAndGet() > MAX_PENDING) {
             pending.decrementAndGet();
@@ -288,40 +317,45 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             return reply;
         }
         var _ = reply.whenComplete((value, failure) -> pending.decrementAndGet());
-        lane.execute(() -> run(decision, reply));
+        lane.execute(() -> enqueue(origin, decision, reply));
         return reply;
     }
 
-    private <R> void run(Function<ClusterImage, Decision<R>> decision, CompletableFuture<R> reply) {
-        switch (role) {
-            case Role.Starting(List<Runnable> waiting) -> waiting.add(() -> run(decision, reply));
-            case Role.Following() -> reply.completeExceptionally(notController());
-            case Role.Leading leading -> lead(leading, decision, reply);
+    private <R> void enqueue(Origin origin, Function<ClusterImage, Decision<R>> decision, CompletableFuture<R> reply) {
+        decisions.enqueue(origin, () -> {
+            switch (role) {
+                case Role.Starting(List<Runnable> waiting) -> waiting.add(() -> enqueue(origin, decision, reply));
+                case Role.Following() -> reply.completeExceptionally(notController());
+                case Role.Leading leading -> decisions.decide(origin, () -> propose(leading, decision, reply));
+            }
+        });
+    }
+
+    /// Decides and proposes, possibly off the lane. Returns what is left to do on the lane.
+    private <R> Runnable propose(
+            Role.Leading leading, Function<ClusterImage, Decision<R>> decision, CompletableFuture<R> reply) {
+        try {
+            Decision<R> decided = decision.apply(leading.newest());
+            R answer = decided.reply();
+            if (decided.commands().isEmpty()) return () -> onDecided(leading, answer, reply);
+            ClusterImage newest = leading.newest();
+            for (Command command : decided.commands()) {
+                settings.levels().check(command, newest);
+                newest = newest.apply(command);
+            }
+            CompletableFuture<Long> applied = raft.propose(leading.epoch(), decided.commands());
+            Role.Leading next = new Role.Leading(leading.epoch(), newest, applied, leading.nodes(), leading.upkeep());
+            return () -> onDecided(next, answer, reply);
+        } catch (RuntimeException | StackOverflowError failure) {
+            return () -> reply.completeExceptionally(told(failure));
         }
     }
 
-    private <R> void lead(
-            Role.Leading leading, Function<ClusterImage, Decision<R>> decision, CompletableFuture<R> reply) {
-        CompletableFuture<Long> applied = leading.last();
-        R answer;
-        try {
-            Decision<R> decided = decision.apply(leading.newest());
-            answer = decided.reply();
-            if (!decided.commands().isEmpty()) {
-                ClusterImage newest = leading.newest();
-                for (Command command : decided.commands()) {
-                    settings.levels().check(command, newest);
-                    newest = newest.apply(command);
-                }
-                applied = raft.propose(leading.epoch(), decided.commands());
-                role = new Role.Leading(leading.epoch(), newest, applied, leading.nodes(), leading.upkeep());
-            }
-        } catch (RuntimeException | StackOverflowError failure) {
-            reply.completeExceptionally(told(failure));
-            return;
-        }
+    /// The term may have ended while the decision was made. Then its image is not the newest one of any later term.
+    private <R> void onDecided(Role.Leading after, R answer, CompletableFuture<R> reply) {
+        if (role instanceof Role.Leading now && now.epoch() == after.epoch()) role = after;
         // What a reply says may rest on a decision before it, so it waits for that one at least.
-        var _ = applied.whenComplete((index, failure) -> {
+        var _ = after.last().whenComplete((index, failure) -> {
             if (failure == null) reply.complete(answer);
             else reply.completeExceptionally(failure);
         });

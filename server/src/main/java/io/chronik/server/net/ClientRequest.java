@@ -36,6 +36,14 @@ public interface ClientRequest {
         reply(body().getErrorResponse(failure));
     }
 
+    /// Runs `work`, a part of this request that may take long, on a thread that carries no connections. When the
+    /// handler
+    /// calls this, the connection's next request is not handled before `work` has returned, so requests still take
+    /// effect in order. `work` must not throw. Without an event loop it runs at once.
+    default void offLoop(Runnable work) {
+        work.run();
+    }
+
     /// A part of the work that runs outside the handler's call: on a worker, on a lane, behind a future. What it
     /// throws [fails][#fail] this request, never the thread or the lane that it runs on. Not for work that changes
     /// the state of a lane's owner: half of such a change must end the node.

@@ -57,4 +57,9 @@ public abstract class ForwardedRequest implements ClientRequest {
     public void fail(Throwable failure) {
         request.fail(failure);
     }
+
+    @Override
+    public void offLoop(Runnable work) {
+        request.offLoop(work);
+    }
 }

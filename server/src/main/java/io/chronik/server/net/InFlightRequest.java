@@ -1,6 +1,9 @@
 package io.chronik.server.net;
 
 import io.chronik.server.net.FrameReader.Frame;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.errors.ApiException;
@@ -73,7 +76,26 @@ final class InFlightRequest implements ClientRequest {
 
     @Override
     public void reply(AbstractResponse response) {
-        answer(new Reply.Body(response));
+        answer(RequestThreads.isCurrentThread() ? encoded(response) : new Reply.Body(response));
+    }
+
+    /// Spares the event loop the encoding. A response that cannot be encoded is left to [ReplyQueue], which handles
+    /// that.
+    private Reply encoded(AbstractResponse response) {
+        if (header.apiKey() == ApiKeys.FETCH) return new Reply.Body(response); // It may refer to segment files.
+        try {
+            List<Object> parts = ResponseEncoder.encode(
+                            header, response, responseVersion(), connection.allocator(), false)
+                    .list();
+            return new Reply.Encoded(Unpooled.wrappedBuffer(parts.toArray(ByteBuf[]::new)));
+        } catch (RuntimeException e) {
+            return new Reply.Body(response);
+        }
+    }
+
+    @Override
+    public void offLoop(Runnable work) {
+        connection.offLoop(work);
     }
 
     @Override

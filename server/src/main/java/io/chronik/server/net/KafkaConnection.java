@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.chronik.server.net.FrameReader.Frame;
 import io.chronik.server.net.RequestParser.BadRequest;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,7 +13,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
@@ -27,12 +31,15 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// One client's connection: frames in, requests to the handler, replies out in the order of the requests.
 /// Everything happens on its event loop, but what [ClientConnection] and [ClientRequest] offer to other threads.
 ///
-/// Reading pauses while too many replies are unsent, the peer does not read its replies, or the memory for requests
-/// is used up. Whatever ends a pause calls [#resume].
+/// Reading pauses while too many replies are unsent, the peer does not read its replies, the memory for requests is
+/// used up, or a request is being parsed or handled off the loop. Whatever ends a pause calls [#resume].
 final class KafkaConnection extends ChannelInboundHandlerAdapter implements IdentifiedConnection {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
     private static final LogGate REJECTED = new LogGate(LOG, Level.WARN);
     private static final LogGate FAILED = new LogGate(LOG, Level.ERROR);
+
+    /// Larger frames are parsed off the event loop, except those of Produce and Fetch.
+    private static final int LARGE_FRAME_BYTES = 64 * 1024;
 
     /// How far the connection is; it only goes forward.
     private enum Stage {
@@ -54,6 +61,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     private final ReplyQueue replies;
     private final Pause pause;
     private final LowWaterMark lowWaterMark;
+    private final Executor requestThreads;
     final Introduction introduction;
 
     private Stage stage = Stage.SERVING;
@@ -61,6 +69,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     private @Nullable Consumer<byte[]> tokens;
     /// Inside [#takeFrames], which may be called again by what it does.
     private boolean takingFrames;
+    /// Tasks on the request threads that must end before the next frame is taken.
+    private int tasksOffLoop;
     /// When the frame that is awaited began; 0: none is.
     private long frameStartNs;
     private long lastActiveNs = System.nanoTime();
@@ -82,9 +92,14 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         this.replies = new ReplyQueue(channel, shared.metrics(), this::onSent, this::close);
         this.pause = new Pause(channel.eventLoop(), this::resume);
         this.lowWaterMark = new LowWaterMark(channel);
+        this.requestThreads = shared.offLoop();
         this.introduction = new Introduction(this, shared);
         this.handler = login.before(this, handler);
         if (mustSpeakTls || !this.handler.isOpen()) introduction.begin(mustSpeakTls);
+    }
+
+    ByteBufAllocator allocator() {
+        return channel.alloc();
     }
 
     FrameReader frames() {
@@ -223,7 +238,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         if (takingFrames) return;
         takingFrames = true;
         try {
-            while (stage == Stage.SERVING && !held && !pause.isOn() && mayTakeMore()) {
+            while (stage == Stage.SERVING && !isWaiting() && mayTakeMore()) {
                 Frame frame = frames.next();
                 if (frame == null) break;
                 accept(frame);
@@ -242,6 +257,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         }
     }
 
+    private boolean isWaiting() {
+        return held || tasksOffLoop > 0 || pause.isOn();
+    }
+
     /// Replies that wait only for a flush are sent first: they are not the peer's fault.
     private boolean mayTakeMore() {
         if (crowded()) replies.flush();
@@ -255,7 +274,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     private void adjustReading() {
         boolean blocked = frames.blocked();
         if (blocked) memoryTurn.await();
-        boolean paused = blocked || held || pause.isOn() || stage != Stage.SERVING || crowded();
+        boolean paused = blocked || isWaiting() || stage != Stage.SERVING || crowded();
         if (paused || !frames.midFrame()) frameStartNs = 0;
         else if (frameStartNs == 0) frameStartNs = lastActiveNs;
         if (channel.config().isAutoRead() == paused) channel.config().setAutoRead(!paused);
@@ -271,23 +290,106 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         }
         InFlightRequest request;
         try {
-            request = parse(frame, receivedNs);
+            ByteBuffer bytes = frame.bytes().nioBuffer();
+            RequestHeader header = RequestParser.header(bytes);
+            if (bytes.remaining() > LARGE_FRAME_BYTES && mayBeParsedOffLoop(header)) {
+                parseOffLoop(header, bytes, frame, receivedNs);
+                return;
+            }
+            request = parse(header, bytes, frame, receivedNs);
         } catch (BadRequest e) {
             frame.release();
-            e.on(rejection()).log("connection closed: bad request");
-            close();
+            reject(e);
             return;
         } catch (Throwable e) {
             frame.release();
             throw e;
         }
+        begin(request);
+    }
+
+    private void reject(BadRequest bad) {
+        bad.on(rejection()).log("connection closed: bad request");
+        close();
+    }
+
+    private void begin(InFlightRequest request) {
         introduction.onRequest(request.header().apiKey(), handler.isOpen());
         if (!request.isAnswered()) handle(request);
     }
 
-    private InFlightRequest parse(Frame frame, long receivedNs) throws BadRequest {
-        ByteBuffer bytes = frame.bytes().nioBuffer();
-        RequestHeader header = RequestParser.header(bytes);
+    private boolean mayBeParsedOffLoop(RequestHeader header) {
+        ApiKeys api = header.apiKey();
+        return api != ApiKeys.PRODUCE
+                && api != ApiKeys.FETCH
+                && api != ApiKeys.API_VERSIONS
+                && handler.isOpen()
+                && handler.serves(api, header.apiVersion());
+    }
+
+    private void parseOffLoop(RequestHeader header, ByteBuffer bytes, Frame frame, long receivedNs) {
+        tasksOffLoop++;
+        requestThreads.execute(() -> {
+            Runnable next;
+            try {
+                AbstractRequest body = RequestParser.servedBody(header, bytes);
+                next = () -> onParsed(new InFlightRequest(this, header, body, frame, receivedNs));
+            } catch (Throwable e) {
+                next = () -> {
+                    frame.release();
+                    if (e instanceof BadRequest bad) reject(bad);
+                    else fail(e);
+                };
+            }
+            if (!returnToLoop(next)) frame.release();
+        });
+    }
+
+    private void onParsed(InFlightRequest request) {
+        if (stage == Stage.SERVING) begin(queued(request));
+        else request.discard();
+    }
+
+    /// See [ClientRequest#offLoop]. Any thread.
+    void offLoop(Runnable work) {
+        if (RequestThreads.isCurrentThread()) {
+            work.run();
+        } else if (channel.eventLoop().inEventLoop() && takingFrames) {
+            tasksOffLoop++;
+            requestThreads.execute(() -> {
+                try {
+                    work.run();
+                } finally {
+                    returnToLoop(() -> {});
+                }
+            });
+        } else {
+            requestThreads.execute(work);
+        }
+    }
+
+    /// Ends one of [#tasksOffLoop]: runs `next` as part of taking frames, then takes more. False when the loop has
+    /// ended.
+    private boolean returnToLoop(Runnable next) {
+        try {
+            channel.eventLoop().execute(() -> {
+                tasksOffLoop--;
+                takingFrames = true;
+                try {
+                    next.run();
+                } finally {
+                    takingFrames = false;
+                }
+                resume();
+            });
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    private InFlightRequest parse(RequestHeader header, ByteBuffer bytes, Frame frame, long receivedNs)
+            throws BadRequest {
         if (OldProduce.is(header) && handler.isOpen()) {
             ProduceRequest body = OldProduce.parse(bytes);
             InFlightRequest request = queued(new InFlightRequest(this, header, body, frame, receivedNs));

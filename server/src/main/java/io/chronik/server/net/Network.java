@@ -16,6 +16,7 @@ public final class Network {
     private static final long CLOSE_MS = 1000;
 
     private final EventLoops loops;
+    private final RequestThreads requestThreads = new RequestThreads();
     private final NetShared shared;
     private final AtomicLong lastId = new AtomicLong();
     private final List<KafkaListener> listeners = new CopyOnWriteArrayList<>();
@@ -24,7 +25,7 @@ public final class Network {
     /// `loops` stays the caller's to close, after this.
     public Network(EventLoops loops, NetSettings settings, NetListener metrics) {
         this.loops = loops;
-        this.shared = new NetShared(settings, metrics);
+        this.shared = new NetShared(settings, metrics, requestThreads);
     }
 
     /// Binds and accepts at once; blocks for the bind only. Port 0 takes a free one.
@@ -73,6 +74,8 @@ public final class Network {
             shared.limits().awaitNone(CLOSE_MS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } finally {
+            requestThreads.close();
         }
     }
 

@@ -54,8 +54,14 @@ final class RequestParser {
         if (api == ApiKeys.API_VERSIONS && !header.isApiVersionSupported())
             return new ApiVersionsRequest(new ApiVersionsRequestData(), (short) 0, version);
         if (!handler.serves(api, version)) throw new BadRequest(handler.refusal(), header);
+        return servedBody(header, rest);
+    }
+
+    /// The body of a request whose API and version are known to be served. Any thread.
+    static AbstractRequest servedBody(RequestHeader header, ByteBuffer rest) throws BadRequest {
         try {
-            return AbstractRequest.parseRequest(api, version, new ByteBufferAccessor(rest)).request;
+            return AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(rest))
+                    .request;
         } catch (RuntimeException | StackOverflowError e) {
             throw new BadRequest("malformed request body", header);
         }

@@ -41,8 +41,16 @@ class ControllerServiceTest {
     private final VirtualTime time = new VirtualTime();
     private final AppliedImage image = new AppliedImage(Runnable::run);
     private final ModelLog log = new ModelLog(image);
+    /// The thread that decides about requests. While it is held, a decision is in progress.
+    private final VirtualTime.Strand decider = time.strand();
     private final ControllerService controller = new ControllerService(
-            time.lane(), new NodeIdentity(CLUSTER, 1, disk(1)), log, image, settings(), new KafkaConfigCatalog());
+            time.lane(),
+            decider::execute,
+            new NodeIdentity(CLUSTER, 1, disk(1)),
+            log,
+            image,
+            settings(),
+            new KafkaConfigCatalog());
     private final Map<Integer, Long> epochs = new HashMap<>();
     private final Map<Integer, Integer> incarnations = new HashMap<>();
 
@@ -378,6 +386,73 @@ class ControllerServiceTest {
         // Then
         assertThat(creation).isNotDone();
         assertThat(heartbeat).isCompleted();
+    }
+
+    @Test
+    void heartbeatsAreAnsweredAndNobodyIsFencedDuringALongDecision() {
+        // Given
+        threeNodesWithTopic();
+        decider.hold();
+        CompletableFuture<?> creation = create("more", List.of(1));
+
+        // When
+        run(5_000);
+        boolean doneEarly = creation.isDone();
+        decider.goOn();
+        run(500);
+
+        // Then
+        assertThat(doneEarly).isFalse();
+        assertThat(creation).isCompleted();
+        assertThat(List.of(state(1), state(2), state(3))).containsOnly(NodeImage.State.ACTIVE);
+    }
+
+    @Test
+    void aDeadNodeIsFencedBeforeWaitingClientsAreServed() {
+        // Given
+        threeNodesWithTopic();
+        decider.hold();
+        var _ = create("first", List.of(1));
+        var _ = create("second", List.of(3, 1));
+        controller.onDisconnected(3, 103);
+        runWithout(3, 200);
+
+        // When
+        decider.goOn();
+        time.settle();
+
+        // Then
+        PartitionImage second =
+                image.current().topic("second").orElseThrow().partitions().getFirst();
+        assertThat(state(3)).isEqualTo(NodeImage.State.FENCED);
+        assertThat(second.leader()).isEqualTo(1);
+        assertThat(second.leaderEpoch()).isZero();
+    }
+
+    @Test
+    void aDecisionThatOutlastsItsTermChangesNothing() {
+        // Given
+        threeNodesWithTopic();
+        decider.hold();
+        CompletableFuture<?> late = create("more", List.of(1));
+        time.settle();
+        runElected(2);
+        runElected(1);
+
+        // When
+        decider.goOn();
+        time.settle();
+        ok(create("more", List.of(2)));
+
+        // Then
+        assertThat(late).isCompletedExceptionally();
+        assertThat(image.current()
+                        .topic("more")
+                        .orElseThrow()
+                        .partitions()
+                        .getFirst()
+                        .replicas())
+                .containsExactly(2);
     }
 
     @Test

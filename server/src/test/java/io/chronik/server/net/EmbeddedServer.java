@@ -7,7 +7,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 /// Connections without sockets, which share the limits of one process.
 final class EmbeddedServer {
     private final NetSettings settings = NetSettings.defaults();
-    private final NetShared shared = new NetShared(settings, NetListener.NONE);
+    private final NetShared shared = new NetShared(settings, NetListener.NONE, Runnable::run);
 
     /// A new connection, whose requests go to `handler`.
     EmbeddedChannel connect(RequestHandler handler) {

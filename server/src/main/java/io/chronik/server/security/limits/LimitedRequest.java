@@ -4,6 +4,7 @@ import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.ForwardedRequest;
 import io.chronik.server.net.IdentifiedConnection;
 import io.chronik.server.security.limits.LimitedRequests.Quotas;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
@@ -18,6 +19,10 @@ final class LimitedRequest extends ForwardedRequest {
     private final Quotas quotas;
     /// The time that its event loop spent on it; [#HANDLING] while it does.
     private volatile long spentNs = HANDLING;
+    /// The time of its finished parts off the event loop.
+    private final AtomicLong offLoopNs = new AtomicLong();
+    /// When the part began that is running off the event loop; 0 when none is.
+    private volatile long offLoopSinceNs;
 
     LimitedRequest(ClientRequest request, IdentifiedConnection connection, ClientLimits limits, Quotas quotas) {
         super(request);
@@ -28,6 +33,21 @@ final class LimitedRequest extends ForwardedRequest {
 
     void onHandled() {
         if (quotas.time() != null) spentNs = limits.nowNs() - receivedNs();
+    }
+
+    @Override
+    public void offLoop(Runnable work) {
+        super.offLoop(() -> {
+            if (quotas.time() == null || offLoopSinceNs != 0) {
+                work.run();
+                return;
+            }
+            long sinceNs = limits.nowNs();
+            offLoopSinceNs = sinceNs;
+            work.run();
+            offLoopSinceNs = 0;
+            offLoopNs.addAndGet(limits.nowNs() - sinceNs);
+        });
     }
 
     @Override
@@ -69,6 +89,8 @@ final class LimitedRequest extends ForwardedRequest {
     private long waitForTime() {
         if (quotas.time() == null) return 0;
         long ns = spentNs == HANDLING ? limits.nowNs() - receivedNs() : spentNs;
+        long sinceNs = offLoopSinceNs;
+        ns += offLoopNs.get() + (sinceNs == 0 ? 0 : limits.nowNs() - sinceNs);
         return limits.take(quotas.time(), ns / 1e7);
     }
 
