@@ -1,6 +1,7 @@
 package io.chronik.metadata.config;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -8,8 +9,13 @@ import org.apache.kafka.common.config.ConfigResource;
 public interface ConfigCatalog {
     Optional<ConfigKey> find(ConfigResource.Type type, String name);
 
-    /// All keys of a kind, sorted by name.
+    /// The documented keys of a kind, sorted by name.
     Collection<ConfigKey> keys(ConfigResource.Type type);
+
+    /// The keys that Kafka accepts but does not document, sorted by name. They are described only where they are set.
+    default Collection<ConfigKey> internalKeys(ConfigResource.Type type) {
+        return List.of();
+    }
 
     /// Why `value` cannot be set, in a sentence for the client; empty when it can (INVALID_CONFIG otherwise).
     /// Unknown names are a problem too.

@@ -5,9 +5,11 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveSetting.Synonym;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
@@ -48,7 +50,8 @@ public final class EffectiveConfig {
     /// All settings of this node, sorted by name.
     public List<EffectiveSetting> node() {
         List<EffectiveSetting> settings = new ArrayList<>();
-        for (ConfigKey key : catalog.keys(ConfigResource.Type.BROKER)) settings.add(nodeSetting(key));
+        Predicate<String> isSet = name -> staticNode.containsKey(name) || dynamicNode.containsKey(name);
+        for (ConfigKey key : described(ConfigResource.Type.BROKER, isSet)) settings.add(nodeSetting(key));
         return settings;
     }
 
@@ -97,8 +100,15 @@ public final class EffectiveConfig {
     private List<EffectiveSetting> inherited(ConfigResource resource) {
         Map<String, String> own = image.configOf(resource);
         List<EffectiveSetting> settings = new ArrayList<>();
-        for (ConfigKey key : catalog.keys(resource.type())) settings.add(inherited(key, own, resource));
+        for (ConfigKey key : described(resource.type(), own::containsKey)) settings.add(inherited(key, own, resource));
         return settings;
+    }
+
+    private List<ConfigKey> described(ConfigResource.Type type, Predicate<String> isSet) {
+        List<ConfigKey> keys = new ArrayList<>(catalog.keys(type));
+        for (ConfigKey key : catalog.internalKeys(type)) if (isSet.test(key.name())) keys.add(key);
+        keys.sort(Comparator.comparing(ConfigKey::name));
+        return keys;
     }
 
     private EffectiveSetting inherited(ConfigKey key, Map<String, String> own, ConfigResource resource) {

@@ -18,8 +18,17 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
 
     @Override
     public Collection<ConfigKey> keys(ConfigResource.Type type) {
+        return keysOf(table(type));
+    }
+
+    @Override
+    public Collection<ConfigKey> internalKeys(ConfigResource.Type type) {
+        return keysOf(internalTable(type));
+    }
+
+    private static Collection<ConfigKey> keysOf(SortedMap<String, CatalogEntry> table) {
         List<ConfigKey> keys = new ArrayList<>();
-        for (CatalogEntry entry : table(type).values()) keys.add(entry.key());
+        for (CatalogEntry entry : table.values()) keys.add(entry.key());
         return Collections.unmodifiableList(keys);
     }
 
@@ -56,7 +65,17 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
     }
 
     private static Optional<CatalogEntry> entry(ConfigResource.Type type, String name) {
-        return Optional.ofNullable(table(type).get(name));
+        CatalogEntry entry = table(type).get(name);
+        return Optional.ofNullable(entry != null ? entry : internalTable(type).get(name));
+    }
+
+    private static SortedMap<String, CatalogEntry> internalTable(ConfigResource.Type type) {
+        return switch (type) {
+            case TOPIC -> Internal.OF_TOPICS;
+            case GROUP -> Internal.OF_GROUPS;
+            case BROKER -> Internal.OF_NODES;
+            case BROKER_LOGGER, CLIENT_METRICS, UNKNOWN -> Collections.emptySortedMap();
+        };
     }
 
     private static SortedMap<String, CatalogEntry> table(ConfigResource.Type type) {
@@ -84,6 +103,12 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
 
     private static final class OfGroups {
         static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.load("group.tsv");
+    }
+
+    private static final class Internal {
+        static final SortedMap<String, CatalogEntry> OF_TOPICS = CatalogTable.load("topic-internal.tsv");
+        static final SortedMap<String, CatalogEntry> OF_GROUPS = CatalogTable.load("group-internal.tsv");
+        static final SortedMap<String, CatalogEntry> OF_NODES = CatalogTable.load("broker-internal.tsv");
     }
 
     private static final class OfNodes {

@@ -147,7 +147,12 @@ final class ClusterRules {
         int session = settings.number("broker.session.timeout.ms");
         if (heartbeat > session / 2)
             problems.add("broker.heartbeat.interval.ms (" + heartbeat + ") must be at most half of"
-                    + " broker.session.timeout.ms (" + session + "); lower it");
+                    + " broker.session.timeout.ms (" + session + "); lower it, or raise the timeout");
+        int fetchWait = settings.number("chronik.metadata.fetch.wait.ms");
+        int fetchTimeout = settings.number("controller.quorum.fetch.timeout.ms");
+        if (fetchWait >= fetchTimeout)
+            problems.add("controller.quorum.fetch.timeout.ms (" + fetchTimeout + ") must be more than"
+                    + " chronik.metadata.fetch.wait.ms (" + fetchWait + "); raise it");
     }
 
     /// Without asking a resolver.

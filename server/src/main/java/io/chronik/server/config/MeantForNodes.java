@@ -4,9 +4,6 @@ import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Treatment;
 import java.util.List;
-import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// Tells variables that are meant for a node from those that applications have for their clients: both begin with
@@ -23,19 +20,23 @@ final class MeantForNodes {
         if (treatment == null) return isNamedLikeOne(name, catalog);
         // Producers call no compression so, nodes don't.
         if (name.equals("compression.type") && variable.value().strip().equals("none")) return false;
-        return treatment instanceof Treatment.Honoured || !isOfClients(name);
+        return treatment instanceof Treatment.Honoured || !ForeignSettings.isOfClients(name);
     }
 
     /// A name that no node has, and that is still no client's either.
     private static boolean isNamedLikeOne(String name, KafkaConfigCatalog catalog) {
+        if (name.equals("host.name")) return false; // More likely where an application finds its broker.
         if (name.startsWith("chronik.") || SettingsCheck.isRemembered(name)) return true;
-        return names(catalog).stream().anyMatch(known -> Suggestion.isSlip(name, known)) && !isOfClients(name);
+        return names(catalog).stream().anyMatch(known -> Suggestion.isSlip(name, known))
+                && !ForeignSettings.isOfClients(name);
     }
 
     /// For a variable that is not meant for nodes as it is written.
     static String suggestion(String name, KafkaConfigCatalog catalog) {
-        if (isOfClients(name)) return "";
-        return Suggestion.closest(name, names(catalog), 2)
+        if (ForeignSettings.isOfClients(name)) return "";
+        return catalog.find(ConfigResource.Type.TOPIC, name)
+                .flatMap(ofTopics -> ofTopics.synonyms().stream().findFirst())
+                .or(() -> Suggestion.closest(name, names(catalog), 2))
                 .map(closest -> " (did you mean " + closest + "?)")
                 .orElse("");
     }
@@ -44,11 +45,5 @@ final class MeantForNodes {
         return catalog.keys(ConfigResource.Type.BROKER).stream()
                 .map(ConfigKey::name)
                 .toList();
-    }
-
-    private static boolean isOfClients(String name) {
-        return AdminClientConfig.configNames().contains(name)
-                || ProducerConfig.configNames().contains(name)
-                || ConsumerConfig.configNames().contains(name);
     }
 }

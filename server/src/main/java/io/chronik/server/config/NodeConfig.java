@@ -17,7 +17,6 @@ public record NodeConfig(
         Network network,
         Storage storage,
         Topics topics,
-        OffsetsTopic offsetsTopic,
         ClusterConfig cluster,
         NodeSettings settings,
         List<String> notices) {
@@ -55,18 +54,7 @@ public record NodeConfig(
     public record Topics(int partitions, int replicationFactor, boolean autoCreate, boolean deletable) {
         /// For a topic whose creator left it open, in a cluster of `nodeCount` nodes.
         public int replicationFactor(int nodeCount) {
-            return NodeConfig.replicationFactor(replicationFactor, nodeCount);
+            return replicationFactor > 0 ? replicationFactor : Math.clamp(nodeCount, 1, 3);
         }
-    }
-
-    /// How `__consumer_offsets` is created.
-    public record OffsetsTopic(int partitions, int replicationFactor, int segmentBytes, int compressionCodec) {
-        public int replicationFactor(int nodeCount) {
-            return NodeConfig.replicationFactor(replicationFactor, nodeCount);
-        }
-    }
-
-    private static int replicationFactor(int configured, int nodeCount) {
-        return configured > 0 ? configured : Math.clamp(nodeCount, 1, 3);
     }
 }

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Printable;
 import io.chronik.server.config.NodeConfig.Network;
-import io.chronik.server.config.NodeConfig.OffsetsTopic;
 import io.chronik.server.config.NodeConfig.Storage;
 import io.chronik.server.config.NodeConfig.Topics;
 import java.nio.file.InvalidPathException;
@@ -50,7 +49,7 @@ public final class NodeConfigLoader {
                 providers,
                 environment,
                 unknown == null || !unknown.value().strip().equals("warn"));
-        places.merged().values().forEach(check::look);
+        check.lookAtAll(places.merged().values());
         problems.addAll(check.problems());
         notices.addAll(check.notices());
         NodeSettings settings = new NodeSettings(catalog, values(check.accepted()), refused(check));
@@ -66,6 +65,7 @@ public final class NodeConfigLoader {
         });
         rules.follow(problems -> {
             GroupRules.check(settings, problems);
+            if (problems.isEmpty()) CoordinatorRules.check(settings, problems);
             return settings;
         });
         Storage storage = rules.follow(problems -> storage(settings, problems));
@@ -84,7 +84,6 @@ public final class NodeConfigLoader {
                 network(settings),
                 storage,
                 topics(settings),
-                offsetsTopic(settings),
                 cluster,
                 settings,
                 notices.stream().map(Printable::text).toList());
@@ -152,14 +151,5 @@ public final class NodeConfigLoader {
                 settings.isSet("default.replication.factor") ? settings.number("default.replication.factor") : 0,
                 settings.flag("auto.create.topics.enable"),
                 settings.flag("delete.topic.enable"));
-    }
-
-    private static OffsetsTopic offsetsTopic(NodeSettings settings) {
-        String factor = "offsets.topic.replication.factor";
-        return new OffsetsTopic(
-                settings.number("offsets.topic.num.partitions"),
-                settings.isSet(factor) ? settings.number(factor) : 0,
-                settings.number("offsets.topic.segment.bytes"),
-                settings.number("offsets.topic.compression.codec"));
     }
 }

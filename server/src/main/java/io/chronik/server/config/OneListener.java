@@ -71,6 +71,6 @@ record OneListener(String listener, String mechanism, String base) {
                             new Verdict(treatment, catalog.valueProblem(ConfigResource.Type.BROKER, base, value)))
                     .orElseGet(() -> Verdict.refused("there is no such setting; correct or remove it"));
         if (base.startsWith("sasl.")) return Verdict.ignored("it has no effect on how clients log in here");
-        return Verdict.ignored("settings of single listeners are not available yet");
+        return Verdict.ignored("it cannot be set for a single listener");
     }
 }

@@ -42,11 +42,12 @@ final class SettingPlaces {
         try {
             PropertiesFile read = PropertiesFile.read(file);
             problems.addAll(read.problems());
+            Map<String, Setting> lines = new TreeMap<>();
             for (PropertiesFile.Entry entry : read.entries()) {
-                Setting before = merged.get(SettingsCheck.keptName(entry.name()));
-                if (before != null && !before.value().equals(entry.value()))
-                    notices.add(entry.name() + " is set twice: " + entry.place() + " counts, not " + before.origin());
-                put(new Setting(entry.name(), entry.value(), entry.place()));
+                Setting setting = new Setting(entry.name(), entry.value(), entry.place());
+                Setting before = lines.put(oneName(entry.name()), setting);
+                if (before != null) reportIfDifferent(before, setting);
+                put(setting);
             }
         } catch (IOException e) {
             throw new ConfigProblem("Cannot read the configuration " + e.getMessage());
@@ -55,9 +56,23 @@ final class SettingPlaces {
 
     void readEnvironment(Map<String, String> environment) {
         EnvironmentSettings found = EnvironmentSettings.of(environment, catalog);
-        found.settings().forEach(this::put);
+        Map<String, Setting> variables = new TreeMap<>();
+        for (Setting setting : found.settings()) {
+            Setting before = variables.put(oneName(setting.name()), setting);
+            if (before != null) reportIfDifferent(before, setting);
+            put(setting);
+        }
         if (!found.others().isEmpty())
             notices.add("No settings of a node, so without effect on it: " + String.join(", ", found.others()));
+    }
+
+    private static String oneName(String name) {
+        return name.equals("broker.id") ? "node.id" : SettingsCheck.keptName(name);
+    }
+
+    private void reportIfDifferent(Setting loser, Setting winner) {
+        if (!loser.value().equals(winner.value()))
+            notices.add(winner.name() + " is set twice: " + winner.origin() + " counts, not " + loser.origin());
     }
 
     void readSets(List<String> texts) {

@@ -8,6 +8,7 @@ import io.chronik.metadata.config.Treatment;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.config.ConfigProviders.Resolution;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -25,20 +26,6 @@ final class SettingsCheck {
             Map.of("insecure.listener.allow", "chronik.insecure.listener.allow");
     private static final Set<String> OF_THE_CLUSTER =
             Set.of(SecurityMode.NAME, "chronik.tls.authorities", "chronik.tls.certificate", "chronik.tls.request");
-    private static final String REMOVED = "Kafka 4 no longer has it";
-    private static final Map<String, String> GONE = Map.ofEntries(
-            Map.entry("zookeeper.connect", "Chronik needs no ZooKeeper"),
-            Map.entry("zookeeper.connection.timeout.ms", "Chronik needs no ZooKeeper"),
-            Map.entry("zookeeper.session.timeout.ms", "Chronik needs no ZooKeeper"),
-            Map.entry("inter.broker.protocol.version", REMOVED),
-            Map.entry("log.message.format.version", REMOVED),
-            Map.entry("log.message.downconversion.enable", REMOVED),
-            Map.entry("log.message.timestamp.difference.max.ms", REMOVED),
-            Map.entry("offsets.commit.required.acks", REMOVED),
-            Map.entry("broker.id.generation.enable", REMOVED),
-            Map.entry("reserved.broker.max.id", REMOVED),
-            Map.entry("leader.imbalance.per.broker.percentage", REMOVED),
-            Map.entry("create.topics", "make topics with --seed or the variable KAFKA_CREATE_TOPICS"));
 
     private final KafkaConfigCatalog catalog;
     private final ConfigProviders providers;
@@ -68,10 +55,18 @@ final class SettingsCheck {
 
     /// Whether there is something to say about a name that Kafka 4 does not have.
     static boolean isRemembered(String name) {
-        return GONE.containsKey(name) || OneListener.of(name).isPresent() || ConfigProviders.isDeclaration(name);
+        return ForeignSettings.reason(name).isPresent()
+                || OneListener.of(name).isPresent()
+                || ConfigProviders.isDeclaration(name);
     }
 
-    void look(Setting written) {
+    /// Settings of single listeners come last: which listeners exist is known by then.
+    void lookAtAll(Collection<Setting> settings) {
+        for (Setting setting : settings) if (OneListener.of(setting.name()).isEmpty()) look(setting);
+        for (Setting setting : settings) if (OneListener.of(setting.name()).isPresent()) look(setting);
+    }
+
+    private void look(Setting written) {
         boolean hasPlaceholder =
                 !Placeholder.in(written.name(), written.value()).isEmpty();
         if (ConfigProviders.isDeclaration(written.name())) accepted.put(written.name(), written);
@@ -128,7 +123,6 @@ final class SettingsCheck {
     private void lookAtValue(Setting setting) {
         Optional<ConfigKey> key = catalog.find(ConfigResource.Type.BROKER, setting.name());
         if (key.isPresent()) lookAtKnown(setting, key.get());
-        else if (GONE.containsKey(setting.name())) ignore(setting.name(), GONE.get(setting.name()));
         else lookAtUnknown(setting);
     }
 
@@ -148,6 +142,10 @@ final class SettingsCheck {
         boolean changesNothing = setting.value().strip().equals(key.defaultValue());
         if (OF_THE_CLUSTER.contains(key.name()) && !changesNothing) {
             refuse(setting, "it belongs to the cluster, not to a node's configuration; `chronik security` sets it");
+            return;
+        }
+        if (key.name().equals("chronik.node.drain") && !changesNothing) {
+            ignore(key.name(), "it takes effect only as a dynamic setting; run `chronik node drain`");
             return;
         }
         switch (catalog.treatment(ConfigResource.Type.BROKER, key.name()).orElseThrow()) {
@@ -180,6 +178,11 @@ final class SettingsCheck {
             lookAtListenerSetting(setting, ofOneListener.get());
             return;
         }
+        Optional<String> foreign = ForeignSettings.reason(setting.name());
+        if (foreign.isPresent() || ForeignSettings.isOfClients(setting.name())) {
+            ignore(setting.name(), foreign.orElse("it is a property of clients, not of brokers"));
+            return;
+        }
         String line = "Unknown setting " + setting.name() + " (" + setting.origin() + ")" + meant(setting.name());
         if (unknownIsAProblem) problems.add(line + "; correct or remove it, or set config.unknown=warn");
         else notices.add(line + "; skipped");
@@ -191,6 +194,13 @@ final class SettingsCheck {
             problems.add(setting.name() + ": " + verdict.problem().get() + " (" + setting.origin() + ")");
             return;
         }
+        Optional<String> outOfScope = refused.contains("listeners")
+                ? Optional.empty()
+                : ListenerScope.of(accepted).whyUnused(setting, name, verdict.treatment());
+        if (outOfScope.isPresent()) {
+            ignore(setting.name(), outOfScope.get());
+            return;
+        }
         switch (verdict.treatment()) {
             case Treatment.Honoured() -> accepted.put(name.keptName(), setting);
             case Treatment.Ignored(String reason) -> ignore(setting.name(), reason);
@@ -199,11 +209,14 @@ final class SettingsCheck {
     }
 
     private String meant(String name) {
-        List<String> asTopicSetting = catalog.find(ConfigResource.Type.TOPIC, name)
-                .map(ConfigKey::synonyms)
-                .orElse(List.of());
-        if (!asTopicSetting.isEmpty())
-            return ": it belongs to topics; did you mean " + asTopicSetting.getFirst() + ", the node's default for it?";
+        for (ConfigResource.Type type : List.of(ConfigResource.Type.TOPIC, ConfigResource.Type.GROUP)) {
+            Optional<List<String>> synonyms = catalog.find(type, name).map(ConfigKey::synonyms);
+            if (synonyms.isEmpty()) continue;
+            String owner = ": it belongs to " + type.name().toLowerCase(Locale.ROOT) + "s";
+            return synonyms.get().isEmpty()
+                    ? owner
+                    : owner + "; did you mean " + synonyms.get().getFirst() + ", the node's default for it?";
+        }
         List<String> names = catalog.keys(ConfigResource.Type.BROKER).stream()
                 .map(ConfigKey::name)
                 .toList();

@@ -4,13 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
+import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
+import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
+import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
+import org.apache.kafka.raft.KRaftConfigs;
+import org.apache.kafka.raft.MetadataLogConfig;
 import org.apache.kafka.raft.QuorumConfig;
+import org.apache.kafka.server.config.ServerConfigs;
+import org.apache.kafka.server.log.remote.storage.RemoteLogManagerConfig;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +55,29 @@ class CatalogMatchesKafkaTest {
                 .containsAllEntriesOf(kafkas(LogConfig.SERVER_CONFIG_DEF))
                 .containsAllEntriesOf(kafkas(GroupCoordinatorConfig.CONFIG_DEF))
                 .containsAllEntriesOf(kafkas(QuorumConfig.CONFIG_DEF));
+    }
+
+    @Test
+    void internalSettingsAreKnownToo() {
+        assertKnown(ConfigResource.Type.TOPIC, LogConfig.configDefCopy());
+        assertKnown(ConfigResource.Type.GROUP, GroupConfig.CONFIG_DEF);
+        for (ConfigDef ofBrokers : List.of(
+                LogConfig.SERVER_CONFIG_DEF,
+                GroupCoordinatorConfig.CONFIG_DEF,
+                QuorumConfig.CONFIG_DEF,
+                MetadataLogConfig.CONFIG_DEF,
+                KRaftConfigs.CONFIG_DEF,
+                ServerConfigs.CONFIG_DEF,
+                RemoteLogManagerConfig.configDef(),
+                ShareGroupConfig.CONFIG_DEF,
+                TransactionLogConfig.CONFIG_DEF,
+                TransactionStateManagerConfig.CONFIG_DEF)) assertKnown(ConfigResource.Type.BROKER, ofBrokers);
+    }
+
+    private void assertKnown(ConfigResource.Type type, ConfigDef definition) {
+        assertThat(definition.names())
+                .filteredOn(name -> catalog.find(type, name).isEmpty())
+                .isEmpty();
     }
 
     private Map<String, String> own(ConfigResource.Type type, String withoutPrefix) {

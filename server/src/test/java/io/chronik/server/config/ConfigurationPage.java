@@ -4,11 +4,13 @@ import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Treatment;
 import io.chronik.metadata.config.UpdateMode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// Writes docs/configuration.md from the tables that the node itself uses, so that the page can not say anything else.
@@ -42,7 +44,13 @@ final class ConfigurationPage {
 
         A name that does not exist, or a value that can not be, ends the start before anything is written to disk. Each has
         one line that says where it stands and what to write. `config.unknown=warn` skips unknown names instead. A name
-        that Kafka knows and Chronik has no use for is named in the log, once, with the reason.
+        that Kafka knows and Chronik has no use for is named in the log, once, with the reason. So are:
+
+        - settings of older Kafka releases (`zookeeper.*`, `advertised.host.name`), of Confluent Platform and common
+          plug-ins (`confluent.*`, `cruise.control.*`), and the variables of Bitnami's image (`KAFKA_CLIENT_USERS`);
+        - client properties in a node's configuration (`max.request.size`);
+        - `listener.name.NAME.…` for a listener that the node does not have. In a variable, the listener `SASL_SSL` is
+          written with two underscores: `KAFKA_LISTENER_NAME_SASL__SSL_…`.
 
         Values are taken as they are written: numbers without units or separators (`1073741824`, not `1GB`), no quotes, no
         comment behind them. Nothing is put in for `~` and `${HOME}`, and a data directory of such a name is refused.
@@ -117,7 +125,7 @@ final class ConfigurationPage {
 
     private void table(StringBuilder page, ConfigResource.Type type, String lastColumn) {
         page.append("| name | type | default | ").append(lastColumn).append(" | meaning |\n|---|---|---|---|---|\n");
-        for (ConfigKey key : catalog.keys(type)) {
+        for (ConfigKey key : keys(type)) {
             if (!key.honoured()) continue;
             String last = type == ConfigResource.Type.BROKER ? changed(key) : synonyms(key);
             page.append("| `%s` | %s | %s | %s | %s |\n"
@@ -128,6 +136,12 @@ final class ConfigurationPage {
                             last,
                             key.documentation()));
         }
+    }
+
+    private List<ConfigKey> keys(ConfigResource.Type type) {
+        return Stream.concat(catalog.keys(type).stream(), catalog.internalKeys(type).stream())
+                .sorted(Comparator.comparing(ConfigKey::name))
+                .toList();
     }
 
     private String changed(ConfigKey key) {
@@ -147,7 +161,7 @@ final class ConfigurationPage {
     /// One paragraph per reason, because most reasons go for many names.
     private void ignored(StringBuilder page, ConfigResource.Type type, String heading) {
         TreeMap<String, TreeSet<String>> namesByReason = new TreeMap<>();
-        for (ConfigKey key : catalog.keys(type)) {
+        for (ConfigKey key : keys(type)) {
             if (catalog.treatment(type, key.name()).orElseThrow() instanceof Treatment.Ignored(String reason)) {
                 String shown = reason.isEmpty() ? "Chronik has no use for them." : capitalized(reason);
                 namesByReason.computeIfAbsent(shown, _ -> new TreeSet<>()).add("`" + key.name() + "`");

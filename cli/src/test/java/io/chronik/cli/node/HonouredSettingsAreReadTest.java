@@ -1,0 +1,136 @@
+package io.chronik.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.console.Console;
+import io.chronik.coordinators.transactions.TransactionSettings;
+import io.chronik.metadata.config.ConfigKey;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.config.ClusterConfig;
+import io.chronik.server.config.NodeConfig;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.MethodRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
+import java.lang.reflect.RecordComponent;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.coordinator.group.GroupConfig;
+import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// A setting that the tables call honoured is not reported at the start, so something must read it. This looks for the
+/// reader in the compiled classes of a node.
+class HonouredSettingsAreReadTest {
+    /// These classes name settings only to check them or to relate them to each other.
+    private static final Set<String> NOT_READERS =
+            Set.of("ConfigSynonyms", "GroupRules", "SettingsCheck", "SecurityChange", "ConfigChangeCheck");
+    /// How the compiler marks the variable part of `side + ".replication.throttled.rate"`.
+    private static final String VARIABLE_PART = "\u0001";
+
+    private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
+    private static final Set<String> TEXTS = new HashSet<>();
+    private static final Set<String> CALLS = new HashSet<>();
+
+    @BeforeAll
+    static void readClasses() throws IOException, URISyntaxException {
+        for (Class<?> ofModule :
+                List.of(NodeConfig.class, KafkaConfigCatalog.class, TransactionSettings.class, Console.class)) {
+            Path module = Path.of(
+                    ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());
+            if (Files.isDirectory(module)) {
+                readClassesUnder(module);
+            } else {
+                try (FileSystem jar = FileSystems.newFileSystem(module)) {
+                    readClassesUnder(jar.getPath("/"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void everyHonouredSettingOfTopicsAndGroupsIsRead() {
+        assertThat(honoured(ConfigResource.Type.TOPIC))
+                .map(ConfigKey::name)
+                .allMatch(HonouredSettingsAreReadTest::isNamed);
+        assertThat(honoured(ConfigResource.Type.GROUP)).map(ConfigKey::name).isSubsetOf(GroupConfig.CONFIG_DEF.names());
+    }
+
+    @Test
+    void everyHonouredSettingOfNodesIsRead() {
+        // Kafka's group coordinator gets all of its settings, and topics inherit the synonyms of theirs.
+        Set<String> passedOn = new HashSet<>(GroupCoordinatorConfig.CONFIG_DEF.names());
+        honoured(ConfigResource.Type.TOPIC).forEach(key -> passedOn.addAll(key.synonyms()));
+
+        assertThat(honoured(ConfigResource.Type.BROKER))
+                .filteredOn(key -> !isNamed(key.name()) && !passedOn.contains(key.name()) && !changesTransactions(key))
+                .map(ConfigKey::name)
+                .isEmpty();
+    }
+
+    /// Reading a setting into a record that nobody asks would satisfy the test above.
+    @Test
+    void everyValueOfTheTypedSettingsIsUsed() {
+        List<String> accessors = new ArrayList<>();
+        for (Class<?> outer : List.of(NodeConfig.class, ClusterConfig.class, TransactionSettings.class)) {
+            for (Class<?> type : outer.getNestMembers()) {
+                if (!type.isRecord()) continue;
+                for (RecordComponent component : type.getRecordComponents())
+                    accessors.add(type.getName().replace('.', '/') + "." + component.getName());
+            }
+        }
+        accessors.remove("io/chronik/server/config/NodeConfig.clusterId"); // Through expectedClusterId().
+        assertThat(accessors)
+                .isNotEmpty()
+                .filteredOn(call -> !CALLS.contains(call))
+                .isEmpty();
+    }
+
+    private static List<ConfigKey> honoured(ConfigResource.Type type) {
+        return Stream.concat(CATALOG.keys(type).stream(), CATALOG.internalKeys(type).stream())
+                .filter(ConfigKey::honoured)
+                .toList();
+    }
+
+    private static boolean isNamed(String name) {
+        return TEXTS.contains(name) || TEXTS.contains(name.replaceFirst("^(leader|follower)", VARIABLE_PART));
+    }
+
+    private static boolean changesTransactions(ConfigKey key) {
+        if (!key.name().startsWith("transaction")) return false;
+        String other = key.type() == ConfigDef.Type.BOOLEAN ? "true" : "7";
+        return !TransactionSettings.of(Map.of(key.name(), other)).equals(TransactionSettings.of(Map.of()));
+    }
+
+    private static void readClassesUnder(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file :
+                    files.filter(one -> one.toString().endsWith(".class")).toList()) {
+                if (!NOT_READERS.contains(file.getFileName().toString().replace(".class", "")))
+                    collect(ClassFile.of().parse(file));
+            }
+        }
+    }
+
+    private static void collect(ClassModel type) {
+        for (PoolEntry entry : type.constantPool()) {
+            if (entry instanceof StringEntry text) TEXTS.add(text.stringValue());
+            if (entry instanceof MethodRefEntry call)
+                CALLS.add(call.owner().asInternalName() + "." + call.name().stringValue());
+        }
+    }
+}
