@@ -15,6 +15,8 @@ const joined = (before, page, records) => ({
   ...page,
   records,
   start: before.start ?? page.start,
+  // A hint is outdated by matches that came without one, in this request or an earlier one.
+  hint: page.records.length > 0 ? page.hint : (before.hint ?? (records.length === 0 && page.hint)),
   scannedRecords: before.scannedRecords + page.scannedRecords,
   scannedBytes: before.scannedBytes + page.scannedBytes,
   tooLarge: before.tooLarge + page.tooLarge,

@@ -7,6 +7,9 @@ final class Effort {
     /// Unpacked.
     long bytes;
 
+    /// An estimate of the heap that the matches occupy.
+    long matchBytes;
+
     /// Batches that were passed over: see [Batches#MAX_UNPACKED_BYTES].
     int tooLarge;
 }

@@ -15,7 +15,8 @@ final class Expression {
 
     Expression(String text) {
         if (PatternSize.isTooLarge(text))
-            throw new Failure("/" + text + "/ repeats too much: use fewer or smaller {n,m}");
+            throw new Failure("/" + text
+                    + "/ repeats too much: repetitions may add at most 1000 elements; use fewer or smaller {n,m}");
         try {
             pattern = Pattern.compile(text);
         } catch (PatternSyntaxException e) {
@@ -27,7 +28,7 @@ final class Expression {
         if (run == null) return false;
         if ((long) run.size() * pattern.programSize() > MAX_STEPS)
             throw new Failure("/" + pattern + "/ would take too long for a record of " + run.size()
-                    + " bytes; write a shorter one");
+                    + " bytes: its limit is " + MAX_STEPS / pattern.programSize() + " bytes; write a shorter one");
         return pattern.matcher(run.text()).find();
     }
 }

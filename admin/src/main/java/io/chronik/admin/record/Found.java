@@ -22,6 +22,7 @@ public record Found(
         boolean moreHeaders) {
     private static final int MAX_HEADERS = 1_000;
     private static final int BYTES_PER_HEADER = 16;
+    private static final int OBJECT_BYTES = 100;
 
     public record Header(String key, @Nullable Payload value) {}
 
@@ -45,15 +46,16 @@ public record Found(
         }
     }
 
-    /// About what it has when it is whole.
-    public long bytes() {
-        long bytes = size(key) + size(value);
-        for (Header header : headers) bytes += BYTES_PER_HEADER + header.key().length() + size(header.value());
+    /// An upper estimate of the heap that this object occupies.
+    public long heapBytes() {
+        long bytes = OBJECT_BYTES + heapBytes(key) + heapBytes(value);
+        for (Header header : headers) bytes += OBJECT_BYTES + 2L * header.key().length() + heapBytes(header.value());
         return bytes;
     }
 
-    private static long size(@Nullable Payload payload) {
-        return payload == null ? 0 : payload.size();
+    private static long heapBytes(@Nullable Payload payload) {
+        if (payload == null) return 0;
+        return OBJECT_BYTES + 2L * payload.text().or(payload::base64).orElse("").length();
     }
 
     /// The key, the value and all headers together have `maxBytes` each.

@@ -33,18 +33,29 @@ final class JsonField {
                 : NumberGlance.of(this.path.getLast(), operator, number.doubleValue())::mayBeIn;
     }
 
+    String path() {
+        return String.join(".", path);
+    }
+
+    String operator() {
+        return operator;
+    }
+
+    String text() {
+        return text;
+    }
+
+    boolean isNumeric() {
+        return number != null;
+    }
+
     boolean holdsIn(@Nullable Run run) {
-        if (run == null || !(needed.test(run) || hasEscapes(run))) return false;
+        if (run == null || !(needed.test(run) || JsonEscapes.hasBackslash(run))) return false;
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), run.array(), run.from(), run.size())) {
             return json.nextToken() != null && holds(json, 0);
         } catch (JacksonException | NumberFormatException noJson) {
             return false;
         }
-    }
-
-    private static boolean hasEscapes(Run run) {
-        for (int at = run.from(); at < run.to(); at++) if (run.array()[at] == '\\') return true;
-        return false;
     }
 
     /// For the value that begins here, after `depth` names of the path. When it does not, it is read to its end.

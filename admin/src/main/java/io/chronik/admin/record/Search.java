@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
-import java.util.function.LongPredicate;
 
 /// One page of the records that match, from several partitions: each in its order, and among them by time. It keeps
 /// nothing for the next page but a position in each, so that a long search is many short ones.
@@ -23,6 +22,17 @@ public final class Search {
     /// Offsets `[from, end)` of a partition.
     public record Stretch(Log log, long from, long end) {}
 
+    /// Controls how long a search runs, and lets it give way to others. `heldBytes` is the heap that the search keeps
+    /// occupied while a method blocks.
+    @FunctionalInterface
+    public interface Budget {
+        /// Called between two steps. False ends the page.
+        boolean allowsStep(long scannedBytes, long heldBytes);
+
+        /// Called frequently within a step, which cannot be ended.
+        default void onProgress(long heldBytes) {}
+    }
+
     /// @param positions by partition, the `from` of the next page, or backwards its `end`
     /// @param tooLarge batches that were passed over because they unpack to too much
     public record Page(
@@ -31,15 +41,17 @@ public final class Search {
             long offsetsLeft,
             long scannedRecords,
             long scannedBytes,
-            int tooLarge) {}
+            int tooLarge,
+            Optional<FilterHint> hint) {}
 
-    /// Ends when the page is full, nothing is left, or `goOn` says so, given the bytes that were read. Each partition
+    /// Ends when the page is full, nothing is left, or the budget is used up. Each partition
     /// takes one step in any case, so that pages get on whatever the budget is.
-    public static Page page(List<Stretch> stretches, Terms terms, LongPredicate goOn) {
+    public static Page page(List<Stretch> stretches, Terms terms, Budget budget) {
         Effort effort = new Effort();
+        FilterMatcher matcher = new FilterMatcher(terms.filter);
         int share = Math.ceilDiv(terms.limit, Math.max(1, stretches.size()));
         List<Walk> walks = stretches.stream()
-                .map(stretch -> new Walk(stretch, terms, share, effort))
+                .map(stretch -> new Walk(stretch, terms, share, new Walk.Shared(effort, matcher, budget)))
                 .toList();
         Comparator<Walk> byTime = Comparator.comparingLong(Walk::timeMs).thenComparingInt(Walk::partition);
         PriorityQueue<Walk> open = new PriorityQueue<>(terms.backwards ? byTime.reversed() : byTime);
@@ -52,7 +64,7 @@ public final class Search {
             Walk first = open.remove();
             Found match = first.take();
             if (match != null) records.add(match);
-            else if (goOn.test(effort.bytes)) first.step();
+            else if (budget.allowsStep(effort.bytes, effort.matchBytes)) first.step();
             else break;
             if (first.offsetsLeft() > 0) open.add(first);
         }
@@ -64,7 +76,8 @@ public final class Search {
                 walks.stream().mapToLong(Walk::offsetsLeft).sum(),
                 effort.records,
                 effort.bytes,
-                effort.tooLarge);
+                effort.tooLarge,
+                matcher.hint());
     }
 
     /// The record at `offset`, or the next that there is.
@@ -72,7 +85,7 @@ public final class Search {
         Page page = page(
                 List.of(new Stretch(log, offset, Long.MAX_VALUE)),
                 new Terms(Filter.ALL, false, 1, shownBytes),
-                bytes -> bytes < Batches.MAX_UNPACKED_BYTES);
+                (bytes, _) -> bytes < Batches.MAX_UNPACKED_BYTES);
         if (page.tooLarge > 0)
             throw new Failure(
                     "the batch at offset " + offset + " unpacks to more than 32 MiB; read it with `chronik consume`");

@@ -1,10 +1,14 @@
 package io.chronik.admin.record;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.ByteBuffer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +19,8 @@ record Stored(
         @Nullable Run key,
         @Nullable Run value,
         Run headers) {
+    private static final int MAX_VARINT_BYTES = 5;
+
     @FunctionalInterface
     interface HeaderTest {
         boolean test(Run name, @Nullable Run value);
@@ -37,6 +43,41 @@ record Stored(
                 key,
                 value,
                 headers);
+    }
+
+    /// Encodes the headers again, as a batch has them.
+    static Stored of(ConsumerRecord<byte[], byte[]> record) {
+        Header[] headers = record.headers().toArray();
+        int maxBytes = MAX_VARINT_BYTES;
+        for (Header header : headers)
+            maxBytes += 2 * MAX_VARINT_BYTES
+                    + Utils.utf8Length(header.key())
+                    + (header.value() == null ? 0 : header.value().length);
+        ByteBuffer encoded = ByteBuffer.wrap(new byte[maxBytes]);
+        ByteUtils.writeVarint(headers.length, encoded);
+        for (Header header : headers) {
+            write(header.key().getBytes(UTF_8), encoded);
+            write(header.value(), encoded);
+        }
+        return new Stored(
+                record.offset(),
+                record.timestamp(),
+                whole(record.key()),
+                whole(record.value()),
+                new Run(encoded.array(), 0, encoded.position()));
+    }
+
+    private static void write(byte @Nullable [] bytes, ByteBuffer out) {
+        ByteUtils.writeVarint(bytes == null ? -1 : bytes.length, out);
+        if (bytes != null) out.put(bytes);
+    }
+
+    private static @Nullable Run whole(byte @Nullable [] bytes) {
+        return bytes == null ? null : new Run(bytes, 0, bytes.length);
+    }
+
+    int sizeBytes() {
+        return (key == null ? 0 : key.size()) + (value == null ? 0 : value.size()) + headers.size();
     }
 
     boolean anyHeader(HeaderTest test) {

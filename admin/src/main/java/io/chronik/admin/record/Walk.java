@@ -13,9 +13,16 @@ final class Walk {
     /// A step backwards that has read more is given up for a shorter one.
     private static final int TOO_MANY_BYTES = 16 << 20;
 
+    private static final int PROGRESS_BYTES = 16 << 10;
+
+    /// What the walks of one search have in common.
+    record Shared(Effort effort, FilterMatcher matcher, Search.Budget budget) {}
+
     private final Log log;
     private final Search.Terms terms;
     private final Effort effort;
+    private final FilterMatcher matcher;
+    private final Search.Budget budget;
     private final ArrayDeque<Found> matches = new ArrayDeque<>();
 
     /// `[from, end)` has not been looked at.
@@ -26,14 +33,18 @@ final class Walk {
     private int mostMatches;
     private long stepOffsets;
     private int readBytes = LEAST_BYTES;
+    private int pieceBytes;
+    private long unreportedBytes;
 
     /// `share`: how many matches it is expected to give.
-    Walk(Search.Stretch stretch, Search.Terms terms, int share, Effort effort) {
+    Walk(Search.Stretch stretch, Search.Terms terms, int share, Shared shared) {
         this.log = stretch.log();
         this.from = stretch.from();
         this.end = stretch.end();
         this.terms = terms;
-        this.effort = effort;
+        this.effort = shared.effort();
+        this.matcher = shared.matcher();
+        this.budget = shared.budget();
         this.mostMatches = share;
         this.stepOffsets = share;
         this.reachedMs = terms.backwards() ? Long.MAX_VALUE : Long.MIN_VALUE;
@@ -76,7 +87,7 @@ final class Walk {
     private void stepOn() {
         from = read(from).show(from, end, record -> {
             reachedMs = record.timestamp();
-            if (terms.filter().matches(record)) matches.addLast(found(record));
+            if (isMatch(record, 0)) matches.addLast(found(record));
             return matches.size() < mostMatches;
         });
     }
@@ -91,7 +102,7 @@ final class Walk {
             if (effort.bytes - bytesBefore > TOO_MANY_BYTES) return false;
             at = read(at).show(at, end, record -> {
                 times.accept(record.timestamp());
-                if (terms.filter().matches(record)) last.addFirst(record);
+                if (isMatch(record, last.isEmpty() ? 0 : effort.bytes - bytesBefore)) last.addFirst(record);
                 if (last.size() > mostMatches) last.removeLast();
                 return true;
             });
@@ -106,13 +117,30 @@ final class Walk {
         return true;
     }
 
+    /// `pinnedBytes` are earlier batches of this step that its matches still refer to.
+    private boolean isMatch(Stored record, long pinnedBytes) {
+        unreportedBytes += record.sizeBytes();
+        if (unreportedBytes >= PROGRESS_BYTES) {
+            unreportedBytes = 0;
+            // A record lies in the fetched piece, or in the array that its batch was decompressed to.
+            budget.onProgress(effort.matchBytes
+                    + pinnedBytes
+                    + pieceBytes
+                    + record.headers().array().length);
+        }
+        return matcher.matches(record);
+    }
+
     private Batches read(long offset) {
         Log.Piece piece = log.read(offset, readBytes);
+        pieceBytes = piece.batches().sizeInBytes();
         readBytes = Math.min(MOST_BYTES, 2 * readBytes);
         return new Batches(piece, effort);
     }
 
     private Found found(Stored record) {
-        return Found.of(log.partition(), record, terms.shownBytes());
+        Found found = Found.of(log.partition(), record, terms.shownBytes());
+        effort.matchBytes += found.heapBytes();
+        return found;
     }
 }

@@ -38,7 +38,7 @@ final class MemoryLog implements Log {
         return Search.page(
                 List.of(new Search.Stretch(this, 0, end)),
                 new Search.Terms(Filter.parse(filter), backwards, limit, 100),
-                _ -> true);
+                (_, _) -> true);
     }
 
     @Override

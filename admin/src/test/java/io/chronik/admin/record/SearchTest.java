@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.admin.Answers;
 import io.chronik.admin.Json;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ class SearchTest {
                             return new Search.Stretch(log, backwards ? 0 : position, backwards ? position : log.end);
                         })
                         .toList();
-                Search.Page page = Search.page(stretches, terms, _ -> random.nextInt(4) > 0);
+                Search.Page page = Search.page(stretches, terms, (_, _) -> random.nextInt(4) > 0);
                 assertThat(page.offsetsLeft()).as("seed %d gets on", seed).isLessThan(left);
                 left = page.offsetsLeft();
                 at.putAll(page.positions());
@@ -91,9 +92,34 @@ class SearchTest {
         Search.Page page = Search.page(
                 List.of(new Search.Stretch(log, 0, log.end)),
                 new Search.Terms(Filter.parse("y"), true, 50, 0),
-                bytes -> bytes < 1_000_000);
+                (bytes, _) -> bytes < 1_000_000);
         assertThat(page.scannedBytes()).isBetween(1_000_000L, 10_000_000L);
         assertThat(page.offsetsLeft() + page.scannedRecords()).isEqualTo(40_000);
+    }
+
+    @Test
+    void aLongStepReportsItsProgressAndWhatItHolds() {
+        SimpleRecord[] batch = new SimpleRecord[100];
+        Arrays.fill(batch, record(0, "x".repeat(20_000)));
+        MemoryLog log = new MemoryLog(0).add(Compression.gzip().build(), batch);
+        List<Long> held = new ArrayList<>();
+
+        Search.page(
+                List.of(new Search.Stretch(log, 0, log.end)),
+                new Search.Terms(Filter.parse("y"), false, 50, 0),
+                new Search.Budget() {
+                    @Override
+                    public boolean allowsStep(long scannedBytes, long heldBytes) {
+                        return true;
+                    }
+
+                    @Override
+                    public void onProgress(long heldBytes) {
+                        held.add(heldBytes);
+                    }
+                });
+
+        assertThat(held).hasSize(100).allMatch(bytes -> bytes > 2_000_000);
     }
 
     @Test

@@ -4,10 +4,14 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.StartPoint;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.record.Filter;
+import io.chronik.admin.record.FilterHint;
 import io.chronik.cli.client.Connection;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.Terminal;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +45,7 @@ import picocli.CommandLine.Spec;
             "  chronik consume orders --from -10 -e         the last ten of each partition, then exit",
             "  chronik consume orders --from @-1h -n 5      five records from the last hour",
             "  chronik consume orders --from @2026-11-23T10:00:00Z -p 0,2",
+            "  chronik consume orders -e --filter 'value.status=paid OR declined'",
             "  chronik consume orders -g billing -o text    as a member of a group, values only",
             "  chronik consume orders -e -f '%%t [%%p] %%o %%k: %%s\\n'",
         })
@@ -115,6 +120,14 @@ public final class ConsumeCommand implements Callable<Integer> {
     private List<Integer> partitions = List.of();
 
     @Option(
+            names = {"--filter"},
+            paramLabel = "FILTER",
+            description =
+                    "Print only the records that match, as in the console: TEXT, key:TEXT, header.NAME:TEXT,"
+                            + " value.FIELD=TEXT, /REGEX/, joined by spaces or OR. With -g the other records are committed too.")
+    private String filter = "";
+
+    @Option(
             names = {"--isolation"},
             paramLabel = "read_uncommitted|read_committed",
             defaultValue = "read_uncommitted",
@@ -145,6 +158,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         if (count == 0) {
             return 0;
         }
+        RecordSelection selection = new RecordSelection(parsedFilter(), this::printHint);
         RecordPrinter printer = new RecordPrinter(rendering(), Terminal.OUT.stream());
         Map<String, Object> properties = properties();
         try (Admin admin = Admin.create(properties)) {
@@ -154,7 +168,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             // The ends are read first: what is behind them when the command starts will be printed.
             EndWatch ends = exitAtEnd ? EndWatch.at(offsets.ends(selected)) : EndWatch.never();
             try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties)) {
-                ConsumeLoop loop = new ConsumeLoop(consumer, printer, ends, count);
+                ConsumeLoop loop = new ConsumeLoop(consumer, selection, printer, ends, count);
                 if (group == null) {
                     loop.readFrom(offsets.of(from, selected));
                 } else {
@@ -163,6 +177,21 @@ public final class ConsumeCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private Filter parsedFilter() {
+        try {
+            return filter.isEmpty() ? Filter.ALL : Filter.parse(filter);
+        } catch (Failure e) {
+            throw usage("--filter: " + e.getMessage());
+        }
+    }
+
+    private void printHint(FilterHint hint) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("chronik: "
+                + OneLine.of(hint.text() + hint.filter().map(" Try: "::concat).orElse("")));
+        err.flush();
     }
 
     private void checkOptions() {

@@ -25,6 +25,7 @@ final class ConsumeLoop {
     private static final long LEAVE_TIMEOUT_MS = 5_000;
 
     private final Consumer<byte[], byte[]> consumer;
+    private final RecordSelection selection;
     private final RecordPrinter printer;
     private final EndWatch ends;
     private final long limit;
@@ -32,8 +33,14 @@ final class ConsumeLoop {
     private boolean outputClosed;
 
     /// `limit` is the number of records to print, greater than zero.
-    ConsumeLoop(Consumer<byte[], byte[]> consumer, RecordPrinter printer, EndWatch ends, long limit) {
+    ConsumeLoop(
+            Consumer<byte[], byte[]> consumer,
+            RecordSelection selection,
+            RecordPrinter printer,
+            EndWatch ends,
+            long limit) {
         this.consumer = consumer;
+        this.selection = selection;
         this.printer = printer;
         this.ends = ends;
         this.limit = limit;
@@ -61,6 +68,7 @@ final class ConsumeLoop {
             while (!isDone()) {
                 poll(commits);
             }
+            selection.onCaughtUp();
         } catch (WakeupException e) {
             // Told to stop: what was printed is committed, the rest is for the next run.
         } catch (KafkaException e) {
@@ -84,6 +92,9 @@ final class ConsumeLoop {
 
     private void poll(boolean commits) {
         ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+        if (records.isEmpty()) {
+            selection.onCaughtUp();
+        }
         Map<TopicPartition, OffsetAndMetadata> next = print(records);
         if (commits && !next.isEmpty() && !outputClosed) {
             consumer.commitSync(next);
@@ -101,8 +112,10 @@ final class ConsumeLoop {
                 if (printed >= limit) {
                     break;
                 }
-                printer.print(record);
-                printed++;
+                if (selection.includes(record)) {
+                    printer.print(record);
+                    printed++;
+                }
                 next.put(
                         new TopicPartition(record.topic(), record.partition()),
                         new OffsetAndMetadata(record.offset() + 1, record.leaderEpoch(), ""));

@@ -17,6 +17,7 @@ const FILTERS = [
   ["header.source:web", "in that header"],
   ["value.status=paid  value.items.price>20", "a field of JSON: = != < <= > >="],
   ["/o-[0-9]+7/", "a regular expression (RE2)"],
+  ["(declined OR failed) value.total>20", "either term; AND, or a space, binds more tightly than OR"],
 ];
 const FIRST_PAGE = { cursor: null, back: null };
 const PREVIEW_CHARACTERS = 300;
@@ -160,6 +161,13 @@ async function download(name, records, format) {
 const Preview = (payload, reading) =>
   payload ? read(payload, reading).slice(0, PREVIEW_CHARACTERS) : Toned("soft", "null");
 
+const Hint = ({ text, filter }) =>
+  Notice(
+    "warn",
+    oneLine(text),
+    filter && [" Try ", a({ href: changed({ filter, ...FIRST_PAGE }) }, code(oneLine(filter)))],
+  );
+
 function emptiness({ running, stopped }, live, filter) {
   if (live) return "Records appear here as they come.";
   if (stopped !== "end") return running ? "Searching…" : "Nothing was found so far.";
@@ -187,6 +195,7 @@ export const Messages = view(({ name, query, session, topic }) => {
       !live && Paging(search, query),
     ),
     search.error && Notice("bad", oneLine(search.error.message)),
+    search.hint && Hint(search.hint),
     exporting.problem,
     search.offline.length > 0 &&
       Notice("warn", `Left out, for want of a leader: partition ${search.offline.join(", ")}`),

@@ -1,0 +1,89 @@
+package io.chronik.admin.record;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A parsed [Filter], or a part of one.
+sealed interface Condition {
+    boolean holdsFor(Stored record);
+
+    /// This condition and all conditions nested in it.
+    default Stream<Condition> flatten() {
+        return Stream.of(this);
+    }
+
+    /// Where in a record a term looks.
+    enum Part {
+        KEY,
+        VALUE,
+        ANY;
+
+        @Nullable
+        Run of(Stored record) {
+            return this == KEY ? record.key() : record.value();
+        }
+    }
+
+    record And(List<Condition> operands) implements Condition {
+        @Override
+        public boolean holdsFor(Stored record) {
+            for (Condition operand : operands) if (!operand.holdsFor(record)) return false;
+            return true;
+        }
+
+        @Override
+        public Stream<Condition> flatten() {
+            return Stream.concat(Stream.of(this), operands.stream().flatMap(Condition::flatten));
+        }
+    }
+
+    record Or(List<Condition> operands) implements Condition {
+        @Override
+        public boolean holdsFor(Stored record) {
+            for (Condition operand : operands) if (operand.holdsFor(record)) return true;
+            return false;
+        }
+
+        @Override
+        public Stream<Condition> flatten() {
+            return Stream.concat(Stream.of(this), operands.stream().flatMap(Condition::flatten));
+        }
+    }
+
+    record Text(Part part, Needle needle) implements Condition {
+        @Override
+        public boolean holdsFor(Stored record) {
+            if (part != Part.ANY) return isIn(part.of(record));
+            return isIn(record.value()) || isIn(record.key()) || record.anyHeader((_, value) -> isIn(value));
+        }
+
+        private boolean isIn(@Nullable Run run) {
+            return JsonEscapes.eitherForm(run, needle::isIn);
+        }
+    }
+
+    /// Without a `needle` the header only has to exist.
+    record HeaderText(String name, @Nullable Needle needle) implements Condition {
+        @Override
+        public boolean holdsFor(Stored record) {
+            return record.anyHeader((header, value) -> (needle == null || JsonEscapes.eitherForm(value, needle::isIn))
+                    && header.text().equalsIgnoreCase(name));
+        }
+    }
+
+    record Field(Part part, JsonField field) implements Condition {
+        @Override
+        public boolean holdsFor(Stored record) {
+            return field.holdsIn(part.of(record));
+        }
+    }
+
+    record Regex(Expression expression) implements Condition {
+        @Override
+        public boolean holdsFor(Stored record) {
+            return JsonEscapes.eitherForm(record.key(), expression::isIn)
+                    || JsonEscapes.eitherForm(record.value(), expression::isIn);
+        }
+    }
+}

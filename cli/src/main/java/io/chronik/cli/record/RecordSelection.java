@@ -1,0 +1,32 @@
+package io.chronik.cli.record;
+
+import io.chronik.admin.record.Filter;
+import io.chronik.admin.record.FilterHint;
+import io.chronik.admin.record.FilterMatcher;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/// Applies `--filter`, and reports a hint about a mistaken filter at most once.
+final class RecordSelection {
+    private final FilterMatcher matcher;
+    private final Consumer<FilterHint> hints;
+    private boolean hasRecords;
+    private boolean isHintDecided;
+
+    RecordSelection(Filter filter, Consumer<FilterHint> hints) {
+        this.matcher = new FilterMatcher(filter);
+        this.hints = hints;
+    }
+
+    boolean includes(ConsumerRecord<byte[], byte[]> record) {
+        hasRecords = true;
+        return matcher.matches(record);
+    }
+
+    /// The command has read all that there is for now, or ends.
+    void onCaughtUp() {
+        if (isHintDecided || !hasRecords) return;
+        isHintDecided = true;
+        matcher.hint().ifPresent(hints);
+    }
+}
