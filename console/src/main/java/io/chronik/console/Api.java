@@ -21,16 +21,19 @@ final class Api {
     private final Inside node;
     private final Entry entry;
     private final ClientPool clients = new ClientPool();
+    private final Spools spools = Spools.forHeap(Runtime.getRuntime().maxMemory());
     private final List<Route> routes;
 
     Api(Inside node) {
         this.node = node;
         this.entry = new Entry(node);
+        Scans scans =
+                new Scans(Runtime.getRuntime().maxMemory(), Pace.ofThisMachine(node.producedBytes()), System::nanoTime);
         this.routes = Stream.of(
                         entry.routes(),
                         new ClusterRoutes(node).routes(),
                         TopicRoutes.routes(),
-                        new RecordRoutes(new Scans(node.producedBytes())).routes(),
+                        new RecordRoutes(scans, spools).routes(),
                         GroupRoutes.routes(),
                         TransactionRoutes.routes(),
                         SecurityRoutes.routes())
@@ -83,20 +86,20 @@ final class Api {
         return result instanceof Content content ? content : json(200, result);
     }
 
-    private static Content refused(Refusal refusal) {
+    private Content refused(Refusal refusal) {
         return json(refusal.status(), Map.of("error", String.valueOf(refusal.getMessage())));
     }
 
     /// Not compressed: its length would tell who writes some records what stands in others.
-    private static Content json(int status, Object value) {
+    private Content json(int status, Object value) {
         return new Content(
                 status,
                 "application/json",
                 false,
                 status == 401 ? Map.of("Www-authenticate", "Bearer") : Map.of(),
-                out -> {
+                spools.store(out -> {
                     Json.send(value, out);
                     out.write('\n');
-                });
+                }));
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.console;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
@@ -33,6 +35,13 @@ final class Pace {
         this.processors = processors;
         this.producedBytes = producedBytes;
         this.load = load;
+    }
+
+    static Pace ofThisMachine(LongSupplier producedBytes) {
+        return new Pace(
+                Runtime.getRuntime().availableProcessors(),
+                producedBytes,
+                () -> ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getCpuLoad());
     }
 
     /// For a scan that has just worked for `workNs`.

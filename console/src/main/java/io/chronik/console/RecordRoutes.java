@@ -9,6 +9,7 @@ import io.chronik.admin.Offsets;
 import io.chronik.admin.StartPoint;
 import io.chronik.admin.Wire;
 import io.chronik.admin.record.Filter;
+import io.chronik.admin.record.FilterHint;
 import io.chronik.admin.record.Found;
 import io.chronik.admin.record.Log;
 import io.chronik.admin.record.NewRecord;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -28,12 +30,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 
 /// Finding, reading, exporting and producing records.
-record RecordRoutes(Scans scans) {
+record RecordRoutes(Scans scans, Spools spools) {
     private static final int SHOWN_BYTES = 1_024;
     private static final int MOST_RECORDS = 1_000;
     private static final long USUAL_BYTES = 1L << 30;
     private static final long USUAL_MS = 10_000;
     private static final long MOST_MS = 30_000;
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
     /// `start` and `cursor` are where this page and the next begin. `stopped` is `limit`, `end` or `budget`.
     private record Page(
@@ -46,7 +49,20 @@ record RecordRoutes(Scans scans) {
             long scannedBytes,
             int tooLarge,
             List<Integer> offline,
-            boolean slowed) {}
+            boolean slowed,
+            Optional<FilterHint> hint) {}
+
+    private record ScanBudget(Scans.Scan scan, long maxBytes) implements Search.Budget {
+        @Override
+        public boolean allowsStep(long scannedBytes, long heldBytes) {
+            return scannedBytes < maxBytes && scan.goesOn(heldBytes);
+        }
+
+        @Override
+        public void onProgress(long heldBytes) {
+            scan.onProgress(heldBytes);
+        }
+    }
 
     List<Route> routes() {
         return List.of(
@@ -86,11 +102,9 @@ record RecordRoutes(Scans scans) {
                 .forEach((each, offset) -> start.put(each.partition(), offset));
         Map<TopicPartition, Long> bounds = backwards ? offsets.starts(partitions) : offsets.ends(partitions);
 
-        try (Scans.Scan scan = scans.begin(maxTime)) {
+        try (Scans.Scan scan = scans.begin(MAX_WAIT, maxTime)) {
             Search.Page page = call.onWire(wire -> Search.page(
-                    stretches(logs, wire, start, bounds, backwards),
-                    terms,
-                    bytes -> bytes < maxBytes && scan.goesOn()));
+                    stretches(logs, wire, start, bounds, backwards), terms, new ScanBudget(scan, maxBytes)));
             Map<Integer, Long> cursor = new TreeMap<>(start);
             cursor.putAll(page.positions());
             String unfinished = page.records().size() == terms.limit() ? "limit" : "budget";
@@ -104,7 +118,8 @@ record RecordRoutes(Scans scans) {
                     page.scannedBytes(),
                     page.tooLarge(),
                     logs.offline(),
-                    scan.wasSlowed());
+                    scan.wasSlowed(),
+                    page.hint());
         }
     }
 
@@ -121,7 +136,7 @@ record RecordRoutes(Scans scans) {
 
     private Content one(Call call) {
         Spot spot = Spot.parse(call.given().text("at"));
-        return new Download(scans, call, List.of(spot), Export.SINGLE).content();
+        return new Download(scans, spools, call, List.of(spot), Export.SINGLE).content(MAX_WAIT);
     }
 
     /// The records `at` some places, or those that a search finds.
@@ -135,7 +150,7 @@ record RecordRoutes(Scans scans) {
                         .toList());
         if (spots.size() > MOST_RECORDS)
             throw new Failure("an export has at most " + MOST_RECORDS + " records; `chronik consume` has no limit");
-        return new Download(scans, call, spots, format).content();
+        return new Download(scans, spools, call, spots, format).content(MAX_WAIT);
     }
 
     /// Without a partition a key chooses it, as in Kafka's Java producer.

@@ -41,6 +41,9 @@ public final class AdminHttp implements AutoCloseable {
     @FunctionalInterface
     public interface Body {
         void writeTo(OutputStream out) throws IOException;
+
+        /// Frees what the body holds. Called when the response has ended, also if the body was never written.
+        default void release() {}
     }
 
     /// `large`: worth compressing for who asks for that. `headers` beside those that every answer has.

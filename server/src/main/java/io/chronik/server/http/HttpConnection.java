@@ -255,7 +255,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private void send(HttpRequest request, Supplier<Content> content, boolean isLast) {
         Runnable then = this::close;
         try {
-            Reply.send(content.get(), request, isLast, Instant.now(), channel);
+            Content page = content.get();
+            try {
+                Reply.send(page, request, isLast, Instant.now(), channel);
+            } finally {
+                page.body().release();
+            }
             then = isLast ? this::leave : this::takeNext;
         } catch (IOException e) {
             LOG.atDebug().setCause(e).log("HTTP client went away");

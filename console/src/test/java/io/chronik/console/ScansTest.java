@@ -1,0 +1,78 @@
+package io.chronik.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class ScansTest {
+    private static final Duration LONG = Duration.ofHours(1);
+
+    private final AtomicLong nowNs = new AtomicLong();
+    private final Scans scans = new Scans(256 << 20, new Pace(1, () -> 0, () -> 0), nowNs::get);
+    private final List<String> finished = new CopyOnWriteArrayList<>();
+
+    private void work(int seconds) {
+        nowNs.addAndGet(Duration.ofSeconds(seconds).toNanos());
+    }
+
+    /// Returns once the request waits for its turn.
+    private Thread queue(String name, int seconds) {
+        int before = scans.waiting();
+        Thread request = Thread.startVirtualThread(() -> {
+            try (Scans.Scan scan = scans.begin(LONG, LONG)) {
+                work(seconds);
+                scan.onProgress(0);
+                finished.add(name);
+            }
+        });
+        while (scans.waiting() == before) Thread.onSpinWait();
+        return request;
+    }
+
+    @Test
+    void aShortPageOvertakesLongSearches() throws InterruptedException {
+        try (Scans.Scan first = scans.begin(LONG, LONG)) {
+            work(20);
+            Thread second = queue("second search", 5);
+            Thread page = queue("page", 0);
+
+            assertThat(first.goesOn(1 << 20)).isTrue();
+
+            assertThat(finished).containsExactly("page", "second search");
+            second.join();
+            page.join();
+        }
+    }
+
+    @Test
+    void aSearchThatHoldsTooMuchToBeSuspendedEndsWhenOthersWait() throws InterruptedException {
+        Thread page;
+        try (Scans.Scan search = scans.begin(LONG, LONG)) {
+            work(1);
+            assertThat(search.goesOn(100 << 20)).isTrue();
+            work(1);
+            page = queue("page", 0);
+
+            search.onProgress(100 << 20);
+            assertThat(search.goesOn(100 << 20)).isFalse();
+            assertThat(finished).isEmpty();
+        }
+        page.join();
+        assertThat(finished).containsExactly("page");
+    }
+
+    @Test
+    void aRequestThatGetsNoTurnIsToldTheLimit() {
+        try (var _ = scans.begin(LONG, LONG)) {
+            assertThatThrownBy(() -> scans.begin(Duration.ZERO, LONG))
+                    .hasMessageContainingAll("busy", "1 request(s) at a time", "512 MiB of heap");
+        }
+    }
+}
