@@ -33,6 +33,7 @@ import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.QuorumConfig;
+import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftRequest;
@@ -41,6 +42,7 @@ import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.internals.BatchMemoryPool;
 import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.snapshot.SnapshotReader;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +50,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// Runs the library on one thread of its own, which writes the log, applies what is committed to the
 /// [image][AppliedImage] and tells the [follower][Events]. A second thread exists while a snapshot is written or old
-/// files are deleted. Any failure on the Raft thread is fatal: a node that can't write or apply its metadata must stop.
+/// files are deleted. A node that can't write or apply its metadata must stop, so a failure on the Raft thread is
+/// fatal,
+/// unless the library only [rejected a peer's message][PeerMessageGuard].
 public final class RaftHost implements MetadataLog, AutoCloseable {
     /// What happens to the quorum, told on the Raft thread; must not block.
     public interface Events {
@@ -79,11 +83,14 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final AppliedIndex applied = new AppliedIndex();
     private final AtomicInteger correlationIds = new AtomicInteger();
     private final Succession succession = new Succession();
+    private final PeerMessageGuard guard = new PeerMessageGuard(new PatientQueue(), this::role);
     private final Thread thread;
     /// End of the log when this directory was first seen to be a voter; of the Raft thread, as the next one.
     private long voterSince = NEVER;
 
     private boolean remembered;
+    /// Kept because the library catches some of what its listener throws. Of the Raft thread.
+    private @Nullable RuntimeException listenerFailure;
     private volatile Leader leader = new Leader(Leader.NONE, 0);
     private volatile Leader lastGone = leader;
 
@@ -117,7 +124,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 new RaftEntry.Serde(),
                 new ChronikRaftClients.Parts(
                         transport,
-                        new PatientQueue(),
+                        guard,
                         log,
                         new BatchMemoryPool(RETAINED_BUFFERS, KafkaRaftClient.MAX_BATCH_SIZE_BYTES),
                         Time.SYSTEM,
@@ -169,7 +176,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     @Override
     public CompletionStage<ApiMessage> handle(String fromListener, short version, ApiMessage request) {
         try {
-            RequestedEndpoints.check(request);
+            RequestedEndpoints.check(request, listener);
         } catch (InvalidRequestException refused) {
             return CompletableFuture.failedStage(refused);
         }
@@ -256,7 +263,9 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private void run() {
         try {
             while (client.isRunning()) {
-                client.poll();
+                checkListenerName();
+                guard.run(client::poll);
+                if (listenerFailure != null) throw listenerFailure;
                 rememberVote();
                 snapshots.afterPoll(image);
             }
@@ -265,6 +274,24 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
             applied.close();
             onFatal.accept(t);
         }
+    }
+
+    private PeerMessageGuard.Role role() {
+        QuorumState state = ChronikRaftClients.state(client);
+        if (state.isLeader()) return PeerMessageGuard.Role.LEADER;
+        if (state.isFollower()) return PeerMessageGuard.Role.FOLLOWER;
+        return state.isUnattached() && state.hasLeader()
+                ? PeerMessageGuard.Role.LEADER_ADDRESS_UNKNOWN
+                : PeerMessageGuard.Role.OTHER;
+    }
+
+    /// Voters' addresses are stored by listener name. A voter that uses another name can't reach the others.
+    private void checkListenerName() {
+        QuorumState state = ChronikRaftClients.state(client);
+        if (!state.isVoter() || state.isOnlyVoter() || isVoter(identity.nodeId())) return;
+        throw new DataDirectoryRefused("the internal listener of this node is named " + listener.value()
+                + ", but the cluster was bootstrapped with another name; set controller.listener.names to that name"
+                + " on all nodes");
     }
 
     /// That this directory is a voter counts once it can't be taken back any more.
@@ -355,6 +382,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         public void handleCommit(BatchReader<RaftEntry> reader) {
             try (reader) {
                 while (reader.hasNext()) apply(reader.next());
+            } catch (RuntimeException failure) {
+                throw fatal(failure);
             }
         }
 
@@ -375,6 +404,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 image.load(reader.lastContainedLogOffset(), commands);
                 applied.advance(reader.lastContainedLogOffset());
                 snapshots.onLoaded(reader);
+            } catch (RuntimeException failure) {
+                throw fatal(failure);
             }
         }
 
@@ -393,7 +424,16 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                     .addKeyValue("epoch", known.epoch())
                     .log("metadata quorum has a leader or a new epoch");
             leader = new Leader(known.leaderId().orElse(Leader.NONE), known.epoch());
-            events.onLeader(leader.nodeId(), leader.epoch());
+            try {
+                events.onLeader(leader.nodeId(), leader.epoch());
+            } catch (RuntimeException failure) {
+                throw fatal(failure);
+            }
+        }
+
+        private RuntimeException fatal(RuntimeException failure) {
+            if (listenerFailure == null) listenerFailure = failure;
+            return failure;
         }
     }
 }

@@ -5,6 +5,7 @@ import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.BeginQuorumEpochRequestData;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.message.UpdateRaftVoterRequestData;
+import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.raft.Endpoints;
 
@@ -13,12 +14,19 @@ import org.apache.kafka.raft.Endpoints;
 final class RequestedEndpoints {
     private RequestedEndpoints() {}
 
-    /// Throws InvalidRequestException when there is one that the library does not take.
-    static void check(ApiMessage request) {
+    /// Throws InvalidRequestException when the library can't read one, or when a leader has no address on `listener`.
+    static void check(ApiMessage request, ListenerName listener) {
+        Endpoints endpoints;
         try {
-            var _ = read(request);
+            endpoints = read(request);
         } catch (RuntimeException unreadable) {
             throw new InvalidRequestException("a listener can't be taken: " + unreadable.getMessage(), unreadable);
+        }
+        boolean ofLeader =
+                request instanceof BeginQuorumEpochRequestData || request instanceof EndQuorumEpochRequestData;
+        if (ofLeader && !endpoints.isEmpty() && endpoints.address(listener).isEmpty()) {
+            throw new InvalidRequestException("the controller has no listener named " + listener.value()
+                    + "; set controller.listener.names to the same name on all nodes");
         }
     }
 

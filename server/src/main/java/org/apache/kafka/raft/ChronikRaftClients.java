@@ -58,6 +58,11 @@ public final class ChronikRaftClients {
                 config);
     }
 
+    /// The client's role, leader and epoch. Only for reading.
+    public static QuorumState state(KafkaRaftClient<?> client) {
+        return client.quorum();
+    }
+
     /// Whether the newest voter set in the client's log, committed or not, has this node with this directory.
     public static boolean isVoter(KafkaRaftClient<?> client) {
         return client.quorum().isVoter();

@@ -81,7 +81,7 @@ final class QuorumRequests {
         return partition.leaderEpoch() == epoch && partition.voteGranted();
     }
 
-    private static ApiMessage ask(Member member, ApiKeys api, ApiMessage request) {
+    static ApiMessage ask(Member member, ApiKeys api, ApiMessage request) {
         return member.host
                 .handle(RaftWire.LISTENER, api.latestVersion(), request)
                 .toCompletableFuture()

@@ -9,9 +9,12 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.NodeImage;
 import io.chronik.server.config.HostPort;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +171,17 @@ final class RaftCluster implements AutoCloseable {
         return start(id, true);
     }
 
+    /// The disk of a node that does not run is replaced by an empty one.
+    void wipe(int id) throws IOException {
+        ended.forEach((old, closed) -> {
+            if (old.id == id) closed.join();
+        });
+        try (var files = Files.walk(directory(id))) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) Files.delete(file);
+        }
+        var _ = new MetadataDirectory(directory(id)).join(id, CLUSTER_ID);
+    }
+
     /// In order, as a stop of the node.
     void stop(int id) {
         Member member = member(id);
@@ -254,7 +268,7 @@ final class RaftCluster implements AutoCloseable {
                 .withBootstrap(BOOTSTRAP, false);
     }
 
-    private static InetSocketAddress socketAddress(int id) {
+    static InetSocketAddress socketAddress(int id) {
         HostPort address = address(id);
         return InetSocketAddress.createUnresolved(address.host(), address.port());
     }
