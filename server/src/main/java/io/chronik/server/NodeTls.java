@@ -1,5 +1,7 @@
 package io.chronik.server;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
@@ -11,32 +13,57 @@ import io.chronik.server.security.tls.CertificateMeter;
 import io.chronik.server.security.tls.ClusterTls;
 import io.chronik.server.security.tls.HttpTls;
 import io.chronik.server.security.tls.KeyWatch;
+import io.chronik.server.security.tls.ListenerTls;
 import io.chronik.server.security.tls.NodesTls;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executor;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// A node's TLS: between nodes, as the cluster's settings say, on the HTTP port, and what watches files of keys.
-record NodeTls(NodesTls nodes, ClusterTls ofCluster, HttpTls http, KeyWatch watch) {
-    /// Where the internal listener is said to speak SSL, the node's own files count between nodes; otherwise what the
-    /// cluster's settings brought. Blocks on the disk.
+/// A node's TLS: between nodes, as the cluster's settings say, on the HTTP port, and on each client listener.
+record NodeTls(NodesTls nodes, ClusterTls ofCluster, HttpTls http, Map<Listener, Encryption> clients) {
+    /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
+    /// listener
+    /// with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's settings.
+    /// Blocks on the disk.
     static NodeTls open(NodeConfig config, Strands strands, CertificateMeter meter) throws BadKeys {
         KeyWatch watch = new KeyWatch(strands.lane("keys"), strands.workers(), meter);
-        NodesTls nodes = new NodesTls();
         Listener internal = config.listeners().internal();
+        NodesTls nodes = new NodesTls(config.settings(), internal.name());
         boolean byFiles = internal.securityProtocol().equals("SSL");
         if (byFiles)
             watch.watch(config.settings(), internal.name(), keys -> nodes.use(keys, Encryption.Mode.REQUIRED, true));
         ClusterTls ofCluster =
                 new ClusterTls(config.storage().directory(), config.nodeId(), byFiles ? new NodesTls() : nodes);
         HttpTls http = http(config, ofCluster, watch);
+        Map<Listener, Encryption> clients = new HashMap<>();
+        for (Listener listener : config.listeners().clients())
+            clients.put(listener, client(config.settings(), listener, ofCluster, watch));
         ofCluster.alsoFor(keys -> meter.onCertificate("node", keys.ends()));
         ofCluster.restore();
-        return new NodeTls(nodes, ofCluster, http, watch);
+        return new NodeTls(nodes, ofCluster, http, Map.copyOf(clients));
+    }
+
+    /// Of one of the client listeners.
+    Encryption of(Listener listener) {
+        return requireNonNull(clients.get(listener));
+    }
+
+    private static Encryption client(NodeSettings settings, Listener listener, ClusterTls ofCluster, KeyWatch watch)
+            throws BadKeys {
+        if (!listener.securityProtocol().endsWith("SSL")) return ofCluster.ofListener(settings, listener.name());
+        ListenerTls own =
+                new ListenerTls(settings, listener.name(), SecurityProtocol.forName(listener.securityProtocol()));
+        watch.watch(settings, listener.name(), own);
+        return own;
     }
 
     /// `https://` may have keys of its own, where settings name them; otherwise they are the node's.
     private static HttpTls http(NodeConfig config, ClusterTls ofCluster, KeyWatch watch) throws BadKeys {
         boolean isOn = config.listeners().http() != null;
-        HttpTls http = config.httpIsEncrypted() ? HttpTls.always(config.settings()) : HttpTls.following(ofCluster);
+        HttpTls http = config.httpIsEncrypted()
+                ? HttpTls.always(config.settings())
+                : HttpTls.following(ofCluster, config.settings());
         NodeSettings own = config.settings().ofListener(HttpTls.LISTENER);
         boolean hasOwn = own.isSet("ssl.keystore.location") || own.isSet("ssl.keystore.certificate.chain");
         if (config.httpIsEncrypted() && hasOwn) watch.watch(config.settings(), HttpTls.LISTENER, http);

@@ -1,6 +1,7 @@
 package io.chronik.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfigLoader;
@@ -158,6 +159,18 @@ class EncryptedNodeTest {
         client.put("ssl.keystore.key", alice.keyPem());
         client.put("ssl.keystore.certificate.chain", alice.chainPem());
         assertRecordsComeBackAsSent(client);
+    }
+
+    @Test
+    void aBadKeyStopsTheStartBeforeAnythingIsWritten() throws Exception {
+        // Given
+        Path withoutKey = Files.writeString(directory.resolve("chain.pem"), own.chainPem());
+
+        // Then
+        assertThatThrownBy(() -> start("ssl.keystore.location=" + withoutKey))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContainingAll("ssl.keystore.location has no private key", "listener SSL");
+        assertThat(directory.resolve("data")).doesNotExist();
     }
 
     @Test

@@ -30,10 +30,13 @@ public final class HandshakeFailure {
             Map.entry("bad certificate", "the peer does not accept the certificate shown here"),
             Map.entry("unable to find valid certification path", "no authority known here has signed the certificate"),
             Map.entry("signature does not match", "no authority known here has signed the certificate"),
+            Map.entry("signature check failed", "no authority known here has signed the certificate"),
             Map.entry("path does not chain", "no authority known here has signed the certificate"),
             Map.entry("alert_internal_error", "the peer does not accept the certificate shown here; its log says why"),
             Map.entry("unsupported_protocol", "no TLS version in common"),
             Map.entry("protocol_version", "no TLS version in common"),
+            Map.entry("client requested protocol", "no TLS version in common"),
+            Map.entry("supported protocol versions", "no TLS version in common"),
             Map.entry("no_shared_cipher", "no cipher in common"),
             Map.entry("no cipher suites in common", "no cipher in common"),
             Map.entry("no subject alternative", "the certificate is not for this host name"),
@@ -52,7 +55,9 @@ public final class HandshakeFailure {
     }
 
     private static @Nullable String known(Throwable cause) {
-        String message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
+        // The JDK begins with the name of the alert in brackets, also when it was sent from here.
+        String message =
+                String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT).replaceFirst("^\\([a-z_]+\\) ", "");
         for (Map.Entry<String, String> one : MESSAGES) if (message.contains(one.getKey())) return one.getValue();
         return switch (cause) {
             case CertificateExpiredException _ -> "the certificate has expired";

@@ -40,8 +40,6 @@ public final class ClusterTls {
     public static final String SECURITY = "security";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTls.class);
-    private static final TlsOptions OF_CLIENTS =
-            new TlsOptions(ClientAuth.OPTIONAL, List.of("TLSv1.3", "TLSv1.2"), List.of());
 
     /// The three settings; empty texts where there are none.
     private record Settings(String security, String certificate, String authorities) {
@@ -69,7 +67,7 @@ public final class ClusterTls {
     /// What was applied, or found to be bad.
     private Settings seen = Settings.NONE;
     private volatile String security = SecurityMode.OFF;
-    private volatile @Nullable SslContext ofClients;
+    private volatile boolean hasKeys;
 
     /// `nodes` is told as well; it is not where the node's own files say how nodes talk.
     public ClusterTls(Path dataDir, int nodeId, NodesTls nodes) {
@@ -84,19 +82,25 @@ public final class ClusterTls {
     }
 
     /// Takes what was kept, before the cluster's settings are known. Blocks on the disk.
-    public synchronized void restore() {
+    ///
+    /// @throws BadKeys when the node's `ssl.*` settings do not work with its certificate
+    public synchronized void restore() throws BadKeys {
         if (!Files.exists(file(CERTIFICATE))) return;
+        Settings kept;
+        KeyMaterial keys;
         try {
-            Settings kept = new Settings(text(SECURITY).strip(), text(CERTIFICATE), text(AUTHORITIES));
-            use(kept);
-            seen = kept;
-            security = kept.security;
+            kept = new Settings(text(SECURITY).strip(), text(CERTIFICATE), text(AUTHORITIES));
+            keys = keys(kept);
         } catch (IOException | BadKeys bad) {
             LOG.atWarn()
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", bad.getMessage())
                     .log("this node's certificate can not be used");
+            return;
         }
+        use(kept, keys);
+        seen = kept;
+        security = kept.security;
     }
 
     /// Applies what the settings say now, if it is new. True: clients must use TLS from now on. Blocks on the disk.
@@ -108,7 +112,7 @@ public final class ClusterTls {
         seen = now;
         try {
             if (now.hasCertificate()) {
-                use(now);
+                use(now, keys(now));
                 keep(now);
             }
         } catch (IOException | BadKeys bad) {
@@ -122,17 +126,21 @@ public final class ClusterTls {
         return now.security.equals(SecurityMode.REQUIRED) && !before;
     }
 
-    private void use(Settings settings) throws BadKeys {
+    private KeyMaterial keys(Settings settings) throws BadKeys {
         KeyMaterial keys = new KeyMaterial(
                 OwnKey.read(file(KEY)).getPrivate(),
                 Pem.certificates(settings.certificate, "chronik.tls.certificate"),
                 Pem.certificates(settings.authorities, "chronik.tls.authorities"));
-        keys.check("chronik.tls.certificate");
+        keys.entries().getFirst().check("chronik.tls.certificate");
+        return keys;
+    }
+
+    private void use(Settings settings, KeyMaterial keys) throws BadKeys {
         Encryption.Mode mode =
                 settings.security.equals(SecurityMode.REQUIRED) ? Encryption.Mode.REQUIRED : Encryption.Mode.ACCEPTED;
-        ofClients = OF_CLIENTS.server(keys);
         for (WatchedKeys.User other : others) other.use(keys);
         nodes.use(keys, mode, !settings.security.equals(SecurityMode.OFF));
+        hasKeys = true;
     }
 
     /// `security` last: without it the others do not count.
@@ -150,9 +158,12 @@ public final class ClusterTls {
         return Files.readString(file(name), StandardCharsets.US_ASCII);
     }
 
-    /// For a listener of clients that has no TLS of its own.
+    /// For a listener of clients that has no TLS of its own. Before [#restore].
     public Encryption ofListener(NodeSettings settings, String listener) {
-        return new OfListener(settings.ofListener(listener));
+        OfListener tls = new OfListener(
+                settings.ofListener(listener), TlsOptions.ofCluster(settings, listener, ClientAuth.OPTIONAL));
+        alsoFor(tls);
+        return tls;
     }
 
     /// Whether somebody has begun to secure the cluster.
@@ -171,17 +182,25 @@ public final class ClusterTls {
         return switch (security) {
             case SecurityMode.REQUIRED -> Encryption.Mode.REQUIRED;
             case SecurityMode.OFF -> Encryption.Mode.NEVER;
-            default -> ofClients == null ? Encryption.Mode.NEVER : Encryption.Mode.ACCEPTED;
+            default -> hasKeys ? Encryption.Mode.ACCEPTED : Encryption.Mode.NEVER;
         };
     }
 
-    private final class OfListener implements Encryption {
+    private final class OfListener implements Encryption, WatchedKeys.User {
         private final NodeSettings settings;
+        private final TlsOptions options;
+        private volatile @Nullable SslContext context;
         /// Made for the first who needs it: most nodes never speak TLS.
         private volatile @Nullable CertificateNames names;
 
-        OfListener(NodeSettings settings) {
+        OfListener(NodeSettings settings, TlsOptions options) {
             this.settings = settings;
+            this.options = options;
+        }
+
+        @Override
+        public void use(KeyMaterial keys) throws BadKeys {
+            context = options.server(keys);
         }
 
         @Override
@@ -191,7 +210,7 @@ public final class ClusterTls {
 
         @Override
         public SslContext context() {
-            SslContext now = ofClients;
+            SslContext now = context;
             if (now == null) throw new IllegalStateException("this node has no certificate yet");
             return now;
         }

@@ -5,7 +5,6 @@ import io.chronik.server.net.Encryption;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -31,10 +30,9 @@ public final class HttpTls implements Encryption, WatchedKeys.User {
         return new HttpTls(TlsOptions.of(settings, LISTENER, SecurityProtocol.SSL), () -> Mode.REQUIRED);
     }
 
-    /// As the cluster's settings say it. Clients are asked for no certificate: names come with passwords.
-    public static HttpTls following(ClusterTls cluster) {
-        return new HttpTls(
-                new TlsOptions(ClientAuth.NONE, List.of("TLSv1.3", "TLSv1.2"), List.of()), cluster::modeOfClients);
+    /// As the cluster's settings say it. By default clients are not asked for a certificate: they use passwords.
+    public static HttpTls following(ClusterTls cluster, NodeSettings settings) {
+        return new HttpTls(TlsOptions.ofCluster(settings, LISTENER, ClientAuth.NONE), cluster::modeOfClients);
     }
 
     @Override

@@ -1,40 +1,42 @@
 package io.chronik.server.security.tls;
 
-import io.chronik.server.config.NodeSettings;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The keys of one listener as Kafka's `ssl.*` settings name them: PEM in files or in the settings, PKCS12 or JKS.
-/// Blocks on the disk. What kind a file is, its content says, unless the type is set.
-public final class KeyFiles {
+/// The keys and trusted certificates that Kafka's `ssl.*` settings name: PEM in files or in the settings, PKCS12, JKS
+/// or
+/// JCEKS. A file's content determines its format, whichever of these the type setting names. Blocks on the disk.
+final class KeyFiles {
     private static final int MAX_FILE_BYTES = 10 * 1024 * 1024;
+    private static final List<String> TYPES = List.of("PEM", "PKCS12", "JKS", "JCEKS");
     private static final String KEYSTORE = "ssl.keystore.location";
     private static final String TRUSTSTORE = "ssl.truststore.location";
+    private static final String INLINE_KEY = "ssl.keystore.key";
+    private static final String INLINE_CHAIN = "ssl.keystore.certificate.chain";
+    private static final String INLINE_TRUSTED = "ssl.truststore.certificates";
+    private static final String KEY_PASSWORD = "ssl.key.password";
+    private static final String KEYSTORE_PASSWORD = "ssl.keystore.password";
     private static final String KEY_FILE = "chronik.ssl.key.location";
     private static final String PASSWORD_FILE = "chronik.ssl.password.file";
 
-    private final NodeSettings settings;
+    private final Map<String, String> settings;
 
-    /// `settings` of one listener.
-    public KeyFiles(NodeSettings settings) {
+    /// `settings` are those that were set, without a listener's prefix.
+    KeyFiles(Map<String, String> settings) {
         this.settings = settings;
     }
 
@@ -51,19 +53,22 @@ public final class KeyFiles {
         Map<String, byte[]> files = new TreeMap<>();
         for (String name : List.of(KEYSTORE, TRUSTSTORE, KEY_FILE, PASSWORD_FILE)) {
             Optional<String> location = set(name);
-            if (location.isPresent()) files.put(name, read(name, Path.of(location.get())));
+            if (location.isPresent()) files.put(name, read(name, location.get()));
         }
         return new Content(Collections.unmodifiableMap(files));
     }
 
-    private static byte[] read(String name, Path file) throws BadKeys {
+    private static byte[] read(String name, String location) throws BadKeys {
+        if (Pem.isPem(location)) throw new BadKeys(name + " must name a file, but has PEM text");
         try {
-            if (Files.size(file) > MAX_FILE_BYTES) throw new BadKeys(name + ": " + file + " is too large for keys");
+            Path file = Path.of(location);
+            if (Files.isDirectory(file)) throw new BadKeys(name + ": " + file + " is a directory; name a file in it");
+            if (Files.size(file) > MAX_FILE_BYTES) throw new BadKeys(name + ": " + file + " is larger than 10 MiB");
             return Files.readAllBytes(file);
-        } catch (NoSuchFileException e) {
-            throw new BadKeys(name + ": there is no file " + file);
+        } catch (NoSuchFileException | InvalidPathException e) {
+            throw new BadKeys(name + ": there is no file " + location);
         } catch (IOException e) {
-            throw new BadKeys(name + ": cannot read " + file + "; give this user the right to", e);
+            throw new BadKeys(name + ": cannot read " + location + "; give this user permission to read it", e);
         }
     }
 
@@ -77,113 +82,92 @@ public final class KeyFiles {
         return files;
     }
 
-    KeyMaterial material(Content content) throws BadKeys {
-        KeyMaterial own = own(content);
-        KeyMaterial whole = new KeyMaterial(own.key(), own.chain(), authorities(content));
-        whole.check(set(KEYSTORE).isPresent() ? KEYSTORE : "ssl.keystore.key");
-        return whole;
-    }
-
-    private KeyMaterial own(Content content) throws BadKeys {
-        Optional<String> inline = set("ssl.keystore.certificate.chain");
-        if (inline.isPresent())
-            return ofPem(inline.get(), set("ssl.keystore.key").orElse(inline.get()), "ssl.keystore.key", content);
+    /// A line for each setting that has no effect because another takes precedence.
+    List<String> overridden(Content content) {
+        List<String> lines = new ArrayList<>();
         byte[] store = content.files.get(KEYSTORE);
-        if (store == null)
+        boolean inline = set(INLINE_CHAIN).isPresent();
+        boolean binary = !inline && store != null && KeyStoreFile.typeOf(store).isPresent();
+        if (inline) addIfSet(lines, KEYSTORE, INLINE_CHAIN + " is set");
+        if (binary) addIfSet(lines, INLINE_KEY, KEYSTORE + " is a keystore with its own key");
+        if (binary) addIfSet(lines, KEY_FILE, KEYSTORE + " is a keystore with its own key");
+        else if (set(INLINE_KEY).isPresent()) addIfSet(lines, KEY_FILE, INLINE_KEY + " is set");
+        if (set(INLINE_TRUSTED).isPresent()) addIfSet(lines, TRUSTSTORE, INLINE_TRUSTED + " is set");
+        return lines;
+    }
+
+    private void addIfSet(List<String> lines, String name, String reason) {
+        if (set(name).isPresent()) lines.add(name + " is ignored: " + reason);
+    }
+
+    KeyMaterial material(Content content) throws BadKeys {
+        List<KeyEntry> own = keys(content);
+        if (own.isEmpty())
             throw new BadKeys("TLS needs a key and a certificate; set " + KEYSTORE + " to a PEM, PKCS12 or JKS file");
-        String type = type("ssl.keystore.type", store);
-        if (!type.equals("PEM"))
-            return ofStore(loaded(type, store, password("ssl.keystore.password", content), KEYSTORE), content);
-        String text = new String(store, StandardCharsets.UTF_8);
-        byte[] key = content.files.get(KEY_FILE);
-        if (key != null) return ofPem(text, new String(key, StandardCharsets.UTF_8), KEY_FILE, content);
-        if (!Pem.hasKey(text))
-            throw new BadKeys(
-                    KEYSTORE + " has no private key; add it to the file, or name its own file with " + KEY_FILE);
-        return ofPem(text, text, KEYSTORE, content);
+        return new KeyMaterial(own, authorities(content));
     }
 
-    private KeyMaterial ofPem(String chain, String key, String what, Content content) throws BadKeys {
-        PrivateKey own = Pem.key(key, password("ssl.key.password", content), what);
-        return new KeyMaterial(own, Pem.certificates(chain, KEYSTORE), List.of());
+    /// Empty when the settings name none.
+    List<KeyEntry> keys(Content content) throws BadKeys {
+        Optional<String> inline = set(INLINE_CHAIN);
+        if (inline.isPresent()) return List.of(ofPem(inline.get(), INLINE_CHAIN, content));
+        byte[] store = content.files.get(KEYSTORE);
+        if (store == null) return List.of();
+        String type = type("ssl.keystore", store);
+        if (type.equals("PEM")) return List.of(ofPem(text(store), KEYSTORE, content));
+        return KeyStoreFile.open(type, store, password(KEYSTORE_PASSWORD, content), "ssl.keystore")
+                .keys(password(KEY_PASSWORD, content));
     }
 
-    private KeyMaterial ofStore(KeyStore store, Content content) throws BadKeys {
-        @Nullable String ofStore = password("ssl.keystore.password", content);
-        @Nullable String ofKey = password("ssl.key.password", content);
-        char[] password = (ofKey != null ? ofKey : ofStore == null ? "" : ofStore).toCharArray();
-        try {
-            for (String alias : Collections.list(store.aliases())) {
-                if (!store.isKeyEntry(alias)) continue;
-                Key key = store.getKey(alias, password);
-                Certificate[] chain = store.getCertificateChain(alias);
-                if (key instanceof PrivateKey own && chain != null)
-                    return new KeyMaterial(
-                            own,
-                            Arrays.stream(chain)
-                                    .map(X509Certificate.class::cast)
-                                    .toList(),
-                            List.of());
-            }
-        } catch (GeneralSecurityException e) {
-            throw new BadKeys(KEYSTORE + ": the key can not be read; is ssl.key.password right?", e);
-        } finally {
-            Arrays.fill(password, ' ');
-        }
-        throw new BadKeys(KEYSTORE + " has no private key with a certificate");
+    private KeyEntry ofPem(String chain, String chainSetting, Content content) throws BadKeys {
+        byte[] file = content.files.get(KEY_FILE);
+        Optional<String> inline = set(INLINE_KEY);
+        String keySetting = inline.isPresent() ? INLINE_KEY : file != null ? KEY_FILE : chainSetting;
+        String key = inline.orElseGet(() -> file != null ? text(file) : chain);
+        if (keySetting.equals(chainSetting) && !Pem.hasKey(chain))
+            throw new BadKeys(chainSetting + " has no private key; add it there, or name its file with " + KEY_FILE);
+        String password = password(KEY_PASSWORD, content);
+        return KeyEntry.of(
+                Pem.key(key, password != null ? password : password(KEYSTORE_PASSWORD, content), keySetting),
+                Pem.certificates(chain, chainSetting),
+                keySetting);
     }
 
-    private List<X509Certificate> authorities(Content content) throws BadKeys {
-        Optional<String> inline = set("ssl.truststore.certificates");
-        if (inline.isPresent()) return Pem.certificates(inline.get(), "ssl.truststore.certificates");
+    /// Empty when the settings name none.
+    List<X509Certificate> authorities(Content content) throws BadKeys {
+        Optional<String> inline = set(INLINE_TRUSTED);
+        if (inline.isPresent()) return Pem.certificates(inline.get(), INLINE_TRUSTED);
         byte[] store = content.files.get(TRUSTSTORE);
         if (store == null) return List.of();
-        String type = type("ssl.truststore.type", store);
-        if (type.equals("PEM")) return Pem.certificates(new String(store, StandardCharsets.UTF_8), TRUSTSTORE);
-        KeyStore loaded = loaded(type, store, password("ssl.truststore.password", content), TRUSTSTORE);
-        List<X509Certificate> found = new ArrayList<>();
-        try {
-            for (String alias : Collections.list(loaded.aliases()))
-                if (loaded.isCertificateEntry(alias) && loaded.getCertificate(alias) instanceof X509Certificate one)
-                    found.add(one);
-        } catch (GeneralSecurityException e) {
-            throw new BadKeys(TRUSTSTORE + ": the certificates can not be read", e);
-        }
-        if (found.isEmpty()) throw new BadKeys(TRUSTSTORE + " has no certificate of an authority");
-        return found;
+        String type = type("ssl.truststore", store);
+        if (type.equals("PEM")) return Pem.certificates(text(store), TRUSTSTORE);
+        return KeyStoreFile.open(type, store, password("ssl.truststore.password", content), "ssl.truststore")
+                .trusted();
     }
 
-    private static KeyStore loaded(String type, byte[] bytes, @Nullable String password, String what) throws BadKeys {
-        try {
-            KeyStore store = KeyStore.getInstance(type);
-            store.load(new ByteArrayInputStream(bytes), password == null ? null : password.toCharArray());
-            return store;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new BadKeys(
-                    what + " can not be opened as " + type + "; is its password right, and the file whole?", e);
-        }
-    }
-
-    private String type(String setting, byte[] content) {
-        return set(setting).orElseGet(() -> {
-            int head = Math.min(content.length, 64 * 1024);
-            if (Pem.isPem(new String(content, 0, head, StandardCharsets.ISO_8859_1))) return "PEM";
-            return content.length > 0 && content[0] == (byte) 0xfe ? "JKS" : "PKCS12";
-        });
+    private String type(String prefix, byte[] content) throws BadKeys {
+        Optional<String> named = set(prefix + ".type");
+        if (named.isPresent() && !TYPES.contains(named.get().toUpperCase(Locale.ROOT)))
+            throw new BadKeys(prefix + ".type " + named.get() + " is not supported; use " + String.join(", ", TYPES));
+        return KeyStoreFile.typeOf(content)
+                .or(() -> Pem.isPem(text(content)) ? Optional.of("PEM") : Optional.empty())
+                .orElseThrow(() -> new BadKeys(prefix + ".location: "
+                        + set(prefix + ".location").orElse("")
+                        + (content.length == 0 ? " is empty" : " is not a PEM, PKCS12, JKS or JCEKS file")));
     }
 
     private @Nullable String password(String setting, Content content) {
         byte[] file = content.files.get(PASSWORD_FILE);
         return set(setting)
-                .orElseGet(() -> file == null
-                        ? null
-                        : new String(file, StandardCharsets.UTF_8)
-                                .lines()
-                                .findFirst()
-                                .orElse(""));
+                .orElseGet(() ->
+                        file == null ? null : text(file).lines().findFirst().orElse(""));
+    }
+
+    private static String text(byte[] content) {
+        return new String(content, StandardCharsets.UTF_8);
     }
 
     private Optional<String> set(String name) {
-        return settings.isSet(name) ? settings.text(name).filter(text -> !text.isBlank()) : Optional.empty();
+        return Optional.ofNullable(settings.get(name)).map(String::strip).filter(text -> !text.isEmpty());
     }
 }

@@ -1,51 +1,49 @@
 package io.chronik.server.security.tls;
 
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
-/// What one side shows, and whom it believes.
+/// The keys that one end of a connection authenticates with, and the CAs that it trusts.
 ///
-/// @param chain the own certificate first
-/// @param authorities who may have signed the other side's certificate; empty: those that the JDK knows
-public record KeyMaterial(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> authorities) {
+/// @param entries at least one; several when a keystore has several aliases
+/// @param authorities the trusted CAs; empty for the JVM's default truststore
+public record KeyMaterial(List<KeyEntry> entries, List<X509Certificate> authorities) {
     public KeyMaterial {
-        chain = List.copyOf(chain);
+        entries = List.copyOf(entries);
         authorities = List.copyOf(authorities);
     }
 
+    public KeyMaterial(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> authorities) {
+        this(List.of(new KeyEntry(key, chain)), authorities);
+    }
+
+    /// Of the first entry, like [#chain] and [#certificate].
+    public PrivateKey key() {
+        return entries.getFirst().key();
+    }
+
+    public List<X509Certificate> chain() {
+        return entries.getFirst().chain();
+    }
+
     X509Certificate certificate() {
-        return chain.getFirst();
+        return entries.getFirst().certificate();
     }
 
+    /// When the first key type is left without a valid certificate. An old one beside its successor does not matter.
     public Instant ends() {
-        return certificate().getNotAfter().toInstant();
-    }
-
-    /// A new certificate whose key is not there yet, or the reverse, is no use.
-    void check(String what) throws BadKeys {
-        String algorithm = switch (key.getAlgorithm()) {
-            case "RSA" -> "SHA256withRSA";
-            case "EC" -> "SHA256withECDSA";
-            case "DSA" -> "SHA256withDSA";
-            default -> key.getAlgorithm();
-        };
-        try {
-            Signature signature = Signature.getInstance(algorithm);
-            byte[] sample = {1, 2, 3};
-            signature.initSign(key);
-            signature.update(sample);
-            byte[] signed = signature.sign();
-            signature.initVerify(certificate().getPublicKey());
-            signature.update(sample);
-            if (signature.verify(signed)) return;
-        } catch (GeneralSecurityException e) {
-            // Of different kinds.
-        }
-        throw new BadKeys(what + ": the private key is not that of the certificate");
+        return Collections.min(entries.stream()
+                .collect(Collectors.toMap(
+                        KeyEntry::algorithm,
+                        entry -> entry.certificate().getNotAfter().toInstant(),
+                        BinaryOperator.maxBy(Comparator.<Instant>naturalOrder())))
+                .values());
     }
 
     @Override

@@ -1,26 +1,16 @@
 package io.chronik.server.security.tls;
 
-import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.function.Consumer;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /// Believes a server whom the `authorities` have signed and `isNode` does not throw about: for clients that cannot
 /// look at a session after its handshake.
 record NodeTrust(X509TrustManager authorities, Consumer<X509Certificate> isNode) implements X509TrustManager {
-    static NodeTrust of(KeyMaterial keys, Consumer<X509Certificate> isNode)
-            throws GeneralSecurityException, IOException {
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
-        for (X509Certificate each : keys.authorities())
-            trusted.setCertificateEntry("authority " + trusted.size(), each);
-        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        factory.init(trusted);
-        return new NodeTrust((X509TrustManager) factory.getTrustManagers()[0], isNode);
+    static NodeTrust of(KeyMaterial keys, Consumer<X509Certificate> isNode) throws BadKeys {
+        return new NodeTrust(
+                (X509TrustManager) KeyManagers.trusting(keys.authorities()).getTrustManagers()[0], isNode);
     }
 
     @Override

@@ -1,14 +1,12 @@
 package io.chronik.server.security.tls;
 
+import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.Encryption;
 import io.chronik.server.net.OutgoingTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslProvider;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +19,21 @@ import org.jspecify.annotations.Nullable;
 /// TLS between nodes, on both sides: each shows its certificate. One that names a node names its cluster too, and
 /// then a node takes only those of its own; without such names whoever the authorities have signed is a node.
 public final class NodesTls implements Encryption, OutgoingTls {
-    private static final TlsOptions OPTIONS = new TlsOptions(ClientAuth.REQUIRE, List.of("TLSv1.3"), List.of());
-
     private record State(
             Mode mode, boolean preferred, SslContext in, SslContext out, Optional<NodeName> self, KeyMaterial keys) {}
 
+    private final TlsOptions options;
     private volatile @Nullable State state;
+
+    /// With the default versions and cipher suites.
+    public NodesTls() {
+        this.options = new TlsOptions("internal", ClientAuth.REQUIRE, false, List.of(), List.of(), "");
+    }
+
+    /// With the versions and cipher suites that `settings`, all of the node's, have for the internal `listener`.
+    public NodesTls(NodeSettings settings, String listener) {
+        this.options = TlsOptions.ofNodes(settings, listener);
+    }
 
     /// From now on. `preferred`: where both ways may be taken, this one is tried first.
     public void use(KeyMaterial keys, Mode mode, boolean preferred) throws BadKeys {
@@ -34,7 +41,7 @@ public final class NodesTls implements Encryption, OutgoingTls {
             throw new BadKeys(
                     "nodes must know the authority that signs their certificates; set ssl.truststore.location");
         state = new State(
-                mode, preferred, OPTIONS.server(keys), OPTIONS.client(keys), NodeName.of(keys.certificate()), keys);
+                mode, preferred, options.server(keys), options.client(keys), NodeName.of(keys.certificate()), keys);
     }
 
     @Override
@@ -62,13 +69,9 @@ public final class NodesTls implements Encryption, OutgoingTls {
     public SSLEngine checkingEngine() {
         KeyMaterial keys = known().keys;
         try {
-            return TlsOptions.forClient(keys)
-                    .trustManager(NodeTrust.of(keys, peer -> check(NodeName.of(peer))))
-                    .sslProvider(SslProvider.JDK)
-                    .protocols(OPTIONS.protocols())
-                    .build()
+            return options.jdkClient(keys, NodeTrust.of(keys, peer -> check(NodeName.of(peer))))
                     .newEngine(ByteBufAllocator.DEFAULT);
-        } catch (GeneralSecurityException | IOException e) {
+        } catch (BadKeys e) {
             throw new IllegalStateException("keys that serve between nodes are refused by the JDK", e);
         }
     }

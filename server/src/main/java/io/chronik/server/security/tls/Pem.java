@@ -14,6 +14,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Cipher;
@@ -22,21 +23,29 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Text with blocks between `-----BEGIN KIND-----` and `-----END KIND-----`; what stands around them is passed over
-/// (RFC 7468).
+/// Text with blocks between `-----BEGIN KIND-----` and `-----END KIND-----`; text around them is skipped (RFC 7468).
+/// Line breaks may be missing or written as `\n`, as happens in properties files and environment variables.
 final class Pem {
-    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----([^-]*)-----END \\1-----");
-    /// A key in the text says which of them it is only inside.
-    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA", "DSA");
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----(.*?)-----END \\1-----", Pattern.DOTALL);
+    /// The headers of a key that OpenSSL encrypted in its traditional format: the cipher and its IV (RFC 1421).
+    private static final Pattern ENCRYPTION =
+            Pattern.compile("\\s*Proc-Type:\\s*4,ENCRYPTED\\s*DEK-Info:\\s*([\\w-]+,\\p{XDigit}+)\\s");
+
+    private static final Set<String> CERTIFICATES =
+            Set.of("CERTIFICATE", "TRUSTED CERTIFICATE", "X509 CERTIFICATE", "PKCS7");
+    /// A PKCS8 block names its algorithm only inside.
+    private static final List<String> ALGORITHMS = List.of("EC", "RSA", "RSASSA-PSS", "EdDSA", "DSA");
     private static final String PBES2 = "1.2.840.113549.1.5.13";
 
-    private static final class Block {
-        final String kind;
-        final byte[] bytes;
-
-        Block(String kind, byte[] bytes) {
-            this.kind = kind;
-            this.bytes = bytes;
+    /// `dekInfo` is null unless the block has the headers of [#ENCRYPTION].
+    private record Block(String kind, @Nullable String dekInfo, String base64) {
+        byte[] bytes(String what) throws BadKeys {
+            try {
+                return Base64.getDecoder().decode(base64);
+            } catch (IllegalArgumentException notBase64) {
+                throw new BadKeys(what + " has a damaged " + kind);
+            }
         }
     }
 
@@ -52,47 +61,35 @@ final class Pem {
 
     static List<X509Certificate> certificates(String text, String what) throws BadKeys {
         List<X509Certificate> certificates = new ArrayList<>();
-        for (Block block : blocks(text, what)) {
-            if (!block.kind.equals("CERTIFICATE") && !block.kind.equals("TRUSTED CERTIFICATE")) continue;
+        for (Block block : blocks(text)) {
+            if (!CERTIFICATES.contains(block.kind)) continue;
             try {
-                certificates.add((X509Certificate) CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(block.bytes)));
+                CertificateFactory factory = CertificateFactory.getInstance("X.509");
+                var in = new ByteArrayInputStream(block.bytes(what));
+                if (block.kind.equals("PKCS7"))
+                    factory.generateCertificates(in).forEach(one -> certificates.add((X509Certificate) one));
+                else certificates.add((X509Certificate) factory.generateCertificate(in));
             } catch (GeneralSecurityException e) {
-                throw new BadKeys(what + " has a certificate that can not be read", e);
+                throw new BadKeys(what + " has a certificate that cannot be read: " + e.getMessage(), e);
             }
         }
         if (certificates.isEmpty()) throw new BadKeys(what + " has no certificate");
         return certificates;
     }
 
-    /// `password` is used only where the key is encrypted.
+    /// The first private key. `password` is used only where the key is encrypted.
     static PrivateKey key(String text, @Nullable String password, String what) throws BadKeys {
-        for (Block block : blocks(text, what)) {
-            switch (block.kind) {
-                case "PRIVATE KEY" -> {
-                    return key(new PKCS8EncodedKeySpec(block.bytes), what);
-                }
-                case "ENCRYPTED PRIVATE KEY" -> {
-                    if (password == null)
-                        throw new BadKeys(what + " is encrypted, and no password was given; set ssl.key.password, or"
-                                + " chronik.ssl.password.file to a file that has it");
-                    return key(decrypted(block.bytes, password, what), what);
-                }
-                case "RSA PRIVATE KEY", "EC PRIVATE KEY", "DSA PRIVATE KEY" ->
-                    throw new BadKeys(what + " has a key in OpenSSL's old form; convert it with"
-                            + " `openssl pkcs8 -topk8 -nodes -in OLD -out NEW`");
-                default -> {}
-            }
-        }
-        throw new BadKeys(what + " has no private key");
+        for (Block block : blocks(text))
+            if (block.kind.endsWith("PRIVATE KEY")) return key(pkcs8(block, password, what), what);
+        throw new BadKeys(what + " has no private key in PEM format");
     }
 
     /// Of an elliptic curve.
     static PublicKey publicKey(String text, String what) throws BadKeys {
-        for (Block block : blocks(text, what)) {
+        for (Block block : blocks(text)) {
             if (!block.kind.equals("PUBLIC KEY")) continue;
             try {
-                return KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(block.bytes));
+                return KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(block.bytes(what)));
             } catch (GeneralSecurityException e) {
                 throw new BadKeys(what + " has a damaged public key", e);
             }
@@ -100,33 +97,56 @@ final class Pem {
         throw new BadKeys(what + " has no public key");
     }
 
-    private static List<Block> blocks(String text, String what) throws BadKeys {
+    private static List<Block> blocks(String text) {
         List<Block> blocks = new ArrayList<>();
         for (Matcher block = BLOCK.matcher(text); block.find(); ) {
-            try {
-                String digits = block.group(2).replaceAll("\\s", "");
-                blocks.add(new Block(block.group(1), Base64.getDecoder().decode(digits)));
-            } catch (IllegalArgumentException notBase64) {
-                throw new BadKeys(what + " has a damaged " + block.group(1));
-            }
+            String body = block.group(2).replaceAll("\\\\[nr]", "\n");
+            Matcher headers = ENCRYPTION.matcher(body);
+            boolean encrypted = headers.lookingAt();
+            String base64 = body.substring(encrypted ? headers.end() : 0).replaceAll("\\s", "");
+            blocks.add(new Block(block.group(1), encrypted ? headers.group(1) : null, base64));
         }
         return blocks;
     }
 
-    private static PrivateKey key(PKCS8EncodedKeySpec bytes, String what) throws BadKeys {
+    private static byte[] pkcs8(Block block, @Nullable String password, String what) throws BadKeys {
+        byte[] bytes = block.bytes(what);
+        return switch (block.kind) {
+            case "PRIVATE KEY" -> bytes;
+            case "ENCRYPTED PRIVATE KEY" -> decrypted(bytes, required(password, what), what);
+            case "RSA PRIVATE KEY", "EC PRIVATE KEY", "DSA PRIVATE KEY" ->
+                block.dekInfo == null
+                        ? OpenSslKeys.ofTraditional(block.kind, bytes, what)
+                        : OpenSslKeys.ofEncryptedTraditional(
+                                block.kind, block.dekInfo, bytes, required(password, what), what);
+            default ->
+                throw new BadKeys(what + " has a key in the format " + block.kind
+                        + ", which TLS does not use; convert it to PKCS8");
+        };
+    }
+
+    private static String required(@Nullable String password, String what) throws BadKeys {
+        if (password == null)
+            throw new BadKeys(what + " is encrypted, and no password was given; set ssl.key.password, or"
+                    + " chronik.ssl.password.file to a file that has it");
+        return password;
+    }
+
+    private static PrivateKey key(byte[] pkcs8, String what) throws BadKeys {
         for (String algorithm : ALGORITHMS) {
             try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(bytes);
-            } catch (InvalidKeySpecException another) {
-                // Then it is of the next kind.
+                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+            } catch (InvalidKeySpecException ofAnotherAlgorithm) {
+                // The next one is tried.
             } catch (GeneralSecurityException e) {
                 throw new BadKeys(what + ": " + e.getMessage(), e);
             }
         }
-        throw new BadKeys(what + " has a private key of an unknown kind, or a damaged one");
+        throw new BadKeys(what + " has a private key that is damaged or of an unsupported type; use RSA, Ed25519,"
+                + " Ed448, or EC with the named curve P-256, P-384 or P-521");
     }
 
-    private static PKCS8EncodedKeySpec decrypted(byte[] bytes, String password, String what) throws BadKeys {
+    private static byte[] decrypted(byte[] bytes, String password, String what) throws BadKeys {
         PBEKeySpec secret = new PBEKeySpec(password.toCharArray());
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
@@ -138,9 +158,9 @@ final class Pem {
                     Cipher.DECRYPT_MODE,
                     SecretKeyFactory.getInstance(algorithm).generateSecret(secret),
                     info.getAlgParameters());
-            return info.getKeySpec(cipher);
-        } catch (GeneralSecurityException | IOException e) {
-            throw new BadKeys(what + " can not be decrypted: the password is wrong, or the encryption unknown", e);
+            return info.getKeySpec(cipher).getEncoded();
+        } catch (GeneralSecurityException | IOException notForTheJdk) {
+            return OpenSslKeys.ofEncryptedPkcs8(bytes, password, what);
         } finally {
             secret.clearPassword();
         }

@@ -2,71 +2,174 @@ package io.chronik.server.security.tls;
 
 import io.chronik.server.config.NodeSettings;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// How TLS is spoken, whatever the keys are. Without `ciphers` the provider's own.
-record TlsOptions(ClientAuth clientAuth, List<String> protocols, List<String> ciphers) {
+/// The TLS settings of one listener apart from its keys. Makes contexts of them, with BoringSSL where that can honour
+/// the settings and with the JDK's engine otherwise. Nothing of either is loaded before the first context.
+///
+/// @param anyClientKey whether client certificates may have any key type, of which BoringSSL verifies only some
+/// @param protocols as the settings name them; empty for the default
+/// @param suites as the settings name them; empty for the default
+/// @param provider `ssl.provider`; empty when it is not set
+record TlsOptions(
+        String listener,
+        ClientAuth clientAuth,
+        boolean anyClientKey,
+        List<String> protocols,
+        List<String> suites,
+        String provider) {
+    private static final Logger LOG = LoggerFactory.getLogger(TlsOptions.class);
     private static final String CLIENT_AUTH = "ssl.client.auth";
-    /// Of private keys, those that BoringSSL takes here.
-    private static final Set<String> NATIVE_KEYS = Set.of("RSA", "EC");
+    private static final String JDK = "SunJSSE";
+    private static final String BORING_SSL = "BoringSSL";
 
+    /// For a listener with keys from files. `settings` are all of the node's.
     static TlsOptions of(NodeSettings settings, String listener, SecurityProtocol protocol) {
+        // With SASL, only the listener's own setting asks for a certificate (KIP-684).
+        ClientAuth clientAuth = protocol == SecurityProtocol.SSL
+                ? clientAuth(settings.ofListener(listener).text(CLIENT_AUTH).orElse(""))
+                : ownClientAuth(settings, listener);
+        return of(settings, listener, clientAuth, clientAuth != ClientAuth.NONE);
+    }
+
+    /// For a listener with the certificate that `chronik security init` issued. The listener's own
+    /// `ssl.client.auth=required` replaces `usual`.
+    static TlsOptions ofCluster(NodeSettings settings, String listener, ClientAuth usual) {
+        boolean required = ownClientAuth(settings, listener) == ClientAuth.REQUIRE;
+        return of(settings, listener, required ? ClientAuth.REQUIRE : usual, false);
+    }
+
+    /// For both ends of connections between nodes, which always authenticate each other.
+    static TlsOptions ofNodes(NodeSettings settings, String listener) {
+        return of(settings, listener, ClientAuth.REQUIRE, false);
+    }
+
+    private static TlsOptions of(NodeSettings settings, String listener, ClientAuth clientAuth, boolean anyClientKey) {
         NodeSettings own = settings.ofListener(listener);
-        // With SASL a certificate is asked for only where the listener's own settings say so (KIP-684).
-        boolean asked = protocol == SecurityProtocol.SSL
-                || settings.isSet("listener.name." + listener.toLowerCase(Locale.ROOT) + "." + CLIENT_AUTH);
-        ClientAuth clientAuth = !asked
-                ? ClientAuth.NONE
-                : switch (own.text(CLIENT_AUTH).orElse("none")) {
-                    case "required" -> ClientAuth.REQUIRE;
-                    case "requested" -> ClientAuth.OPTIONAL;
-                    default -> ClientAuth.NONE;
-                };
-        return new TlsOptions(clientAuth, own.list("ssl.enabled.protocols"), own.list("ssl.cipher.suites"));
+        return new TlsOptions(
+                listener,
+                clientAuth,
+                anyClientKey,
+                own.list(CipherPolicy.PROTOCOLS),
+                own.list(CipherPolicy.SUITES),
+                own.text("ssl.provider").orElse(""));
     }
 
+    private static ClientAuth ownClientAuth(NodeSettings settings, String listener) {
+        String name = "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + CLIENT_AUTH;
+        return clientAuth(settings.set().getOrDefault(name, "").strip());
+    }
+
+    private static ClientAuth clientAuth(String value) {
+        return switch (value) {
+            case "required" -> ClientAuth.REQUIRE;
+            case "requested" -> ClientAuth.OPTIONAL;
+            default -> ClientAuth.NONE;
+        };
+    }
+
+    /// Logs what the operator should know about the result.
     SslContext server(KeyMaterial keys) throws BadKeys {
-        return built(forServer(keys), keys, providerFor(keys));
+        CipherPolicy policy = CipherPolicy.of(protocols, suites);
+        requireSuite(policy, keys);
+        Optional<String> needsJdk = needsJdk(policy, keys);
+        SslContextBuilder builder = keys.entries().size() > 1
+                ? SslContextBuilder.forServer(KeyManagers.of(keys.entries()))
+                : SslContextBuilder.forServer(keys.key(), chain(keys));
+        SslContext context = build(trusting(builder.clientAuth(clientAuth), keys), policy, needsJdk.isPresent());
+        report(policy, keys, needsJdk);
+        return context;
     }
 
+    /// Does not verify host names: nodes are identified by their ids.
     SslContext client(KeyMaterial keys) throws BadKeys {
-        return built(forClient(keys), keys, providerFor(keys));
+        CipherPolicy policy = CipherPolicy.of(protocols, suites);
+        return build(
+                trusting(forClient(keys), keys), policy, needsJdk(policy, keys).isPresent());
     }
 
-    /// Names of hosts are not looked at: nodes are known by their ids.
-    static SslContextBuilder forClient(KeyMaterial keys) {
-        return SslContextBuilder.forClient()
-                .keyManager(keys.key(), keys.chain().toArray(X509Certificate[]::new))
-                .endpointIdentificationAlgorithm(null);
+    /// With the JDK's engine, which Kafka's clients need.
+    SslContext jdkClient(KeyMaterial keys, TrustManager trust) throws BadKeys {
+        return build(forClient(keys).trustManager(trust), CipherPolicy.of(protocols, suites), true);
     }
 
-    private SslContextBuilder forServer(KeyMaterial keys) {
-        return SslContextBuilder.forServer(keys.key(), keys.chain().toArray(X509Certificate[]::new))
-                .clientAuth(clientAuth);
+    private static SslContextBuilder forClient(KeyMaterial keys) throws BadKeys {
+        SslContextBuilder builder = SslContextBuilder.forClient().endpointIdentificationAlgorithm(null);
+        return keys.entries().size() > 1
+                ? builder.keyManager(KeyManagers.of(keys.entries()))
+                : builder.keyManager(keys.key(), chain(keys));
     }
 
-    private static SslProvider providerFor(KeyMaterial keys) {
-        boolean fast = OpenSsl.isAvailable() && NATIVE_KEYS.contains(keys.key().getAlgorithm());
-        return fast ? SslProvider.OPENSSL : SslProvider.JDK;
+    private static X509Certificate[] chain(KeyMaterial keys) {
+        return keys.chain().toArray(X509Certificate[]::new);
     }
 
-    private SslContext built(SslContextBuilder builder, KeyMaterial keys, SslProvider provider) throws BadKeys {
-        if (!keys.authorities().isEmpty()) builder.trustManager(keys.authorities());
-        if (!protocols.isEmpty()) builder.protocols(protocols);
-        if (!ciphers.isEmpty()) builder.ciphers(ciphers);
+    private static SslContextBuilder trusting(SslContextBuilder builder, KeyMaterial keys) {
+        return keys.authorities().isEmpty() ? builder : builder.trustManager(keys.authorities());
+    }
+
+    private void requireSuite(CipherPolicy policy, KeyMaterial keys) throws BadKeys {
+        if (keys.entries().stream().anyMatch(entry -> policy.hasSuiteFor(entry.algorithm()))) return;
+        String algorithm = keys.entries().getFirst().algorithm();
+        throw new BadKeys("listener " + listener + " has a key of type " + algorithm + ", and no enabled cipher suite"
+                + " works with it; "
+                + (algorithm.equals("DSA")
+                        ? "DSA needs TLSv1.2 and a TLS_DHE_DSS suite that " + CipherPolicy.DISABLED_BY
+                                + " permits, so better use an RSA or EC key"
+                        : "add one to " + CipherPolicy.SUITES + ", such as TLS_AES_256_GCM_SHA384 for TLSv1.3"));
+    }
+
+    private Optional<String> needsJdk(CipherPolicy policy, KeyMaterial keys) {
+        if (provider.equalsIgnoreCase(JDK)) return Optional.of("ssl.provider is " + JDK);
+        if (anyClientKey && !provider.equalsIgnoreCase(BORING_SSL))
+            return Optional.of("it verifies client certificates of every key type; if all are RSA, P-256 or P-384,"
+                    + " ssl.provider=" + BORING_SSL + " is faster");
+        return BoringSsl.obstacle(policy, !suites.isEmpty(), keys, System.getProperties());
+    }
+
+    private SslContext build(SslContextBuilder builder, CipherPolicy policy, boolean jdk) throws BadKeys {
         try {
-            return builder.sslProvider(provider).build();
+            return builder.sslProvider(jdk ? SslProvider.JDK : SslProvider.OPENSSL)
+                    .protocols(policy.protocols())
+                    .ciphers(jdk ? policy.suites() : BoringSsl.suites(policy))
+                    .build();
         } catch (SSLException | IllegalArgumentException e) {
-            throw new BadKeys("TLS can not use these keys and ciphers: " + e.getMessage(), e);
+            String cause = e.getCause() == null ? "" : ": " + e.getCause().getMessage();
+            throw new BadKeys("listener " + listener + " cannot use its TLS keys: " + e.getMessage() + cause, e);
         }
+    }
+
+    private void report(CipherPolicy policy, KeyMaterial keys, Optional<String> needsJdk) {
+        needsJdk.ifPresent(reason -> LOG.atInfo()
+                .addKeyValue("listener", listener)
+                .addKeyValue("reason", reason)
+                .log("TLS uses the JDK's engine"));
+        if (!policy.disabled().isEmpty())
+            LOG.atWarn()
+                    .addKeyValue("listener", listener)
+                    .addKeyValue("disabled", String.join(",", policy.disabled()))
+                    .log("ssl.enabled.protocols or ssl.cipher.suites names what the JDK's jdk.tls.disabledAlgorithms"
+                            + " does not permit; it is not offered");
+        if (!provider.isEmpty() && !provider.equalsIgnoreCase(JDK) && !provider.equalsIgnoreCase(BORING_SSL))
+            LOG.atWarn()
+                    .addKeyValue("listener", listener)
+                    .addKeyValue("provider", provider)
+                    .log("ssl.provider is ignored: the providers are SunJSSE and BoringSSL");
+        if (clientAuth != ClientAuth.NONE && keys.authorities().isEmpty())
+            LOG.atWarn()
+                    .addKeyValue("listener", listener)
+                    .log("ssl.client.auth without ssl.truststore.location accepts certificates from every CA in the"
+                            + " JVM's default truststore");
     }
 }

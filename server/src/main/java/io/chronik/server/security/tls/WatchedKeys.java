@@ -31,10 +31,18 @@ public final class WatchedKeys {
     public WatchedKeys(NodeSettings settings, String listener, User user, CertificateMeter meter) throws BadKeys {
         this.meter = meter;
         this.listener = listener;
-        this.files = new KeyFiles(settings.ofListener(listener));
+        this.files = new KeyFiles(settings.ofListener(listener).set());
         this.user = user;
-        this.seen = files.read();
-        use(files.material(seen));
+        KeyMaterial keys;
+        try {
+            this.seen = files.read();
+            keys = files.material(seen);
+        } catch (BadKeys bad) {
+            throw new BadKeys(bad.getMessage() + " (listener " + listener + ")", bad);
+        }
+        use(keys);
+        for (String line : files.overridden(seen))
+            LOG.atWarn().addKeyValue("listener", listener).log(line);
         files.secrets().forEach(WatchedKeys::warnIfOthersRead);
     }
 

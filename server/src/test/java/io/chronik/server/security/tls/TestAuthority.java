@@ -83,7 +83,12 @@ public final class TestAuthority {
 
     /// Valid now, for localhost.
     public Identity issue(String name) throws Exception {
-        return issue(name, "EC", Instant.now().minus(DAY), Instant.now().plus(DAY));
+        return issue(name, "EC");
+    }
+
+    /// `algorithm` may be the name of a curve too.
+    public Identity issue(String name, String algorithm) throws Exception {
+        return issue(name, algorithm, Instant.now().minus(DAY), Instant.now().plus(DAY));
     }
 
     public Identity issue(String name, String algorithm, Instant from, Instant until) throws Exception {
@@ -119,9 +124,11 @@ public final class TestAuthority {
     }
 
     private static KeyPair newKeys(String algorithm) throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-        if (algorithm.equals("EC")) generator.initialize(new ECGenParameterSpec("secp256r1"));
-        else generator.initialize(2048);
+        if (algorithm.equals("EC")) return newKeys("secp256r1");
+        boolean curve = algorithm.startsWith("secp");
+        KeyPairGenerator generator = KeyPairGenerator.getInstance(curve ? "EC" : algorithm);
+        if (curve) generator.initialize(new ECGenParameterSpec(algorithm));
+        else if (!algorithm.startsWith("Ed")) generator.initialize(2048);
         return generator.generateKeyPair();
     }
 
