@@ -27,7 +27,7 @@ public record GroupDetails(
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
     /// One partition with a committed offset or a member. `currentOffset` is the committed one, null without one; then
-    /// there is no lag either. `lagSeconds` is the age of the record that is to be read next, for who may read it.
+    /// there is no lag either. `lagSeconds` is the age of the [NextRecord]. It needs READ on the topic.
     public record Row(
             String topic,
             int partition,

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -94,10 +95,17 @@ public final class GroupReader {
 
     private GroupDetails detailsOf(ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> commits) {
         Map<TopicPartition, MemberDescription> owners = owners(group);
+        Map<TopicPartition, NextRecord> next = new HashMap<>();
+        commits.forEach((partition, commit) -> {
+            Long end = ends.get(partition);
+            if (end != null) next.put(partition, nextRecord(partition, commit.offset(), end));
+        });
+        boolean caughtUp =
+                next.size() == commits.size() && next.values().stream().allMatch(NextRecord::isAbsent);
         List<GroupDetails.Row> rows = Stream.concat(owners.keySet().stream(), commits.keySet().stream())
                 .distinct()
                 .sorted(GroupDetails.BY_NAME)
-                .map(partition -> row(partition, commits.get(partition), owners.get(partition)))
+                .map(partition -> row(partition, commits.get(partition), owners.get(partition), next.get(partition)))
                 .toList();
         long lag = 0;
         Long seconds = 0L;
@@ -120,14 +128,16 @@ public final class GroupReader {
                 lag,
                 rows,
                 seconds,
-                trend(group),
+                trend(group, caughtUp),
                 ResetMark.undo(commits).isPresent());
     }
 
-    private @Nullable Trend trend(ConsumerGroupDescription group) {
+    /// Aborted records add to the lag in records, but a group that has nothing else left is not falling behind.
+    private @Nullable Trend trend(ConsumerGroupDescription group, boolean caughtUp) {
         try {
             return GroupHistory.of(wire, group)
                     .flatMap(history -> Trend.of(history.lags()))
+                    .map(trend -> caughtUp ? Trend.steady : trend)
                     .orElse(null);
         } catch (Failure unanswered) {
             return null;
@@ -135,7 +145,10 @@ public final class GroupReader {
     }
 
     private GroupDetails.Row row(
-            TopicPartition partition, @Nullable OffsetAndMetadata commit, @Nullable MemberDescription owner) {
+            TopicPartition partition,
+            @Nullable OffsetAndMetadata commit,
+            @Nullable MemberDescription owner,
+            @Nullable NextRecord next) {
         Long end = ends.get(partition);
         return new GroupDetails.Row(
                 partition.topic(),
@@ -148,22 +161,25 @@ public final class GroupReader {
                 owner == null ? null : owner.groupInstanceId().orElse(null),
                 owner == null ? null : owner.clientId(),
                 owner == null ? null : owner.host(),
-                commit == null || end == null ? null : lagSeconds(partition, commit.offset(), end));
+                next == null ? null : next.ageSeconds(System.currentTimeMillis()));
     }
 
-    private @Nullable Long lagSeconds(TopicPartition partition, long committed, long end) {
-        if (committed >= end) return 0L;
-        if (unreadable.contains(partition.topic()) || TimeUnit.NANOSECONDS.toMillis(readingNs) > patienceMs)
-            return null;
+    /// Left unfinished when the topic cannot be read or the time for reading is used up.
+    private NextRecord nextRecord(TopicPartition partition, long committed, long end) {
+        NextRecord next = new NextRecord(committed);
         long beginNs = System.nanoTime();
+        BooleanSupplier hasTime =
+                () -> TimeUnit.NANOSECONDS.toMillis(readingNs + System.nanoTime() - beginNs) <= patienceMs;
+        if (committed < end && (unreadable.contains(partition.topic()) || !hasTime.getAsBoolean())) return next;
         try {
-            Leader leader = new Leader(wire, Answers.about(partition, leaders), IsolationLevel.READ_UNCOMMITTED);
-            return Waiting.at(leader.log(partition), committed).seconds(System.currentTimeMillis());
+            next.search(
+                    isolation -> new Leader(wire, Answers.about(partition, leaders), isolation).log(partition),
+                    end,
+                    hasTime);
         } catch (Failure refused) {
             unreadable.add(partition.topic());
-            return null;
-        } finally {
-            readingNs += System.nanoTime() - beginNs;
         }
+        readingNs += System.nanoTime() - beginNs;
+        return next;
     }
 }

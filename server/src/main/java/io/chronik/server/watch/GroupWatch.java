@@ -1,6 +1,5 @@
 package io.chronik.server.watch;
 
-import io.chronik.admin.group.Waiting;
 import io.chronik.coordinators.groups.GroupStatus;
 import io.chronik.coordinators.groups.Groups;
 import io.chronik.server.metrics.MetricsSource;
@@ -50,19 +49,14 @@ final class GroupWatch implements AutoCloseable {
     List<MetricsSource.Group> forScrape() {
         List<GroupStatus> all = statuses().orElse(List.of());
         Map<TopicPartition, Long> ends = ends(all);
-        Map<GroupStatus.Offset, Waiting> waiting =
-                waiting(offsets(all).filter(at -> lag(at, ends) > 0).distinct().toList());
-        long nowMs = System.currentTimeMillis();
+        Map<GroupStatus.Offset, Long> lagSeconds = lagSeconds(
+                offsets(all).filter(at -> lag(at, ends) > 0).distinct().toList(), ends);
         List<MetricsSource.Group> scraped = new ArrayList<>();
         for (GroupStatus group : all) {
             List<MetricsSource.Offset> offsets = new ArrayList<>();
             for (GroupStatus.Offset at : group.offsets()) {
                 long end = ends.getOrDefault(at.partition(), -1L);
-                long seconds = end >= 0 && lag(at, ends) == 0
-                        ? 0
-                        : Optional.ofNullable(waiting.get(at))
-                                .map(next -> next.seconds(nowMs))
-                                .orElse(-1L);
+                long seconds = end >= 0 && lag(at, ends) == 0 ? 0 : lagSeconds.getOrDefault(at, -1L);
                 offsets.add(new MetricsSource.Offset(
                         at.partition().topic(), at.partition().partition(), at.committedOffset(), end, seconds));
             }
@@ -87,8 +81,9 @@ final class GroupWatch implements AutoCloseable {
         return partitions.ends(offsets(all).map(GroupStatus.Offset::partition).collect(Collectors.toSet()));
     }
 
-    private synchronized Map<GroupStatus.Offset, Waiting> waiting(List<GroupStatus.Offset> behind) {
-        return partitions.waiting(behind);
+    private synchronized Map<GroupStatus.Offset, Long> lagSeconds(
+            List<GroupStatus.Offset> behind, Map<TopicPartition, Long> ends) {
+        return partitions.lagSeconds(behind, ends);
     }
 
     /// Empty while the coordinator loads.

@@ -2,7 +2,7 @@ package io.chronik.server.watch;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.Wire;
-import io.chronik.admin.group.Waiting;
+import io.chronik.admin.group.NextRecord;
 import io.chronik.admin.record.Leader;
 import io.chronik.coordinators.groups.GroupStatus;
 import io.chronik.metadata.ClusterImage;
@@ -11,12 +11,14 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.server.deputy.Deputy;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicIdPartition;
@@ -29,14 +31,36 @@ final class PartitionEnds implements AutoCloseable {
     /// For one node to answer, and for all records of one scrape.
     private static final int PATIENCE_MS = 1_000;
 
+    /// The part of a scrape in which records that are already known are looked up again.
+    private static final int RECHECK_MS = 250;
+
+    private static final Comparator<Search> MOST_URGENT_FIRST = Comparator.<Search, Boolean>comparing(
+                    search -> search.next.isFound())
+            .thenComparingLong(search -> search.turn);
+
     private final NodeWatch.Ground ground;
     private Map<String, Object> properties = Map.of();
     private @Nullable Wire wire;
 
-    /// A group that stands still has its record read once.
-    private Map<Position, Waiting> known = Map.of();
+    /// Kept between scrapes for groups whose offset has not moved.
+    private Map<Position, Search> searches = Map.of();
+
+    private long turns;
 
     private record Position(Uuid topic, int partition, long offset) {}
+
+    private static final class Search {
+        final GroupStatus.Offset at;
+        final NextRecord next;
+
+        /// When it last ran; 0 for never.
+        long turn;
+
+        Search(GroupStatus.Offset at) {
+            this.at = at;
+            this.next = new NextRecord(at.committedOffset());
+        }
+    }
 
     PartitionEnds(NodeWatch.Ground ground) {
         this.ground = ground;
@@ -63,29 +87,41 @@ final class PartitionEnds implements AutoCloseable {
         return ends;
     }
 
-    /// Without those that were not told in time.
-    Map<GroupStatus.Offset, Waiting> waiting(Collection<GroupStatus.Offset> behind) {
+    /// The lag in seconds at each offset in `behind`, without those that could not be determined in time.
+    /// Offsets whose next record is unknown are searched first. The remaining time goes to checking that
+    /// known records still exist. Both take turns across scrapes, so that no partition is left out for ever.
+    Map<GroupStatus.Offset, Long> lagSeconds(Collection<GroupStatus.Offset> behind, Map<TopicPartition, Long> ends) {
         ClusterImage image = ground.image().get();
-        long beginNs = System.nanoTime();
-        Map<Position, Waiting> found = new HashMap<>();
-        Map<GroupStatus.Offset, Waiting> waiting = new HashMap<>();
+        Map<Position, Search> current = new HashMap<>();
         for (GroupStatus.Offset at : behind) {
-            TopicImage topic = topicOf(image, at.partition()).orElse(null);
-            if (topic == null) continue;
-            Position position = new Position(topic.id(), at.partition().partition(), at.committedOffset());
-            Waiting next = known.get(position);
-            if (next == null && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) < PATIENCE_MS) {
-                next = ask(
-                                topic.partitions().get(position.partition).leader(),
-                                leader -> Waiting.at(leader.log(at.partition()), position.offset))
-                        .orElse(null);
-            }
-            if (next == null) continue;
-            waiting.put(at, next);
-            if (next.timestampMs().isPresent()) found.put(position, next);
+            topicOf(image, at.partition()).ifPresent(topic -> {
+                Position position = new Position(topic.id(), at.partition().partition(), at.committedOffset());
+                Search known = searches.get(position);
+                current.put(position, known == null ? new Search(at) : known);
+            });
         }
-        known = found;
-        return waiting;
+        searches = current;
+        long beginNs = System.nanoTime();
+        Map<GroupStatus.Offset, Long> seconds = new HashMap<>();
+        for (Search search : current.values().stream().sorted(MOST_URGENT_FIRST).toList()) {
+            long limitMs = search.next.isFound() ? RECHECK_MS : PATIENCE_MS;
+            BooleanSupplier hasTime = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) < limitMs;
+            TopicPartition partition = search.at.partition();
+            if (hasTime.getAsBoolean()) {
+                search.turn = ++turns;
+                int node = image.partition(partition).orElseThrow().leader();
+                ask(node, leader -> {
+                    search.next.search(
+                            isolation -> new Leader(leader.wire(), leader.node(), isolation).log(partition),
+                            ends.getOrDefault(partition, 0L),
+                            hasTime);
+                    return search;
+                });
+            }
+            Long age = search.next.ageSeconds(System.currentTimeMillis());
+            if (age != null) seconds.put(search.at, age);
+        }
+        return seconds;
     }
 
     private static Optional<TopicImage> topicOf(ClusterImage image, TopicPartition partition) {
