@@ -1,5 +1,4 @@
 #!/bin/bash
-# kcat from Debian.
+# kcat is a package of the system, which .ci/setup installs.
 set -euo pipefail
-command -v kcat > /dev/null && exit 0
-apt-get update -qq && apt-get install -y -qq kcat > /dev/null
+command -v kcat > /dev/null || { echo "kcat is not installed; .ci/setup installs it" >&2 && exit 1; }
