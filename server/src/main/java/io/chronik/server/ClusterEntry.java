@@ -8,7 +8,6 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.membership.ClusterSearch;
-import io.chronik.server.membership.Formation;
 import io.chronik.server.membership.PeerQuestion;
 import io.chronik.server.quorum.DiskAge;
 import io.chronik.server.quorum.MetadataDirectory;
@@ -20,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 
@@ -72,9 +70,8 @@ record ClusterEntry(NodeGround ground, Readiness readiness) {
                     .orElseGet(() -> Uuid.randomUuid().toString());
             return directory.found(config().nodeId(), id, raft, List.of());
         }
-        Formation formation = new Formation(config().nodeId(), new TreeMap<>(cluster.founders()), cluster.members());
         var search = new ClusterSearch(
-                formation,
+                ClusterSearch.rule(config().nodeId(), directory.directoryId(), cluster),
                 new PeerQuestion(ground.peers().network()),
                 ground.strands().lane("search for the cluster"));
         readiness.dependsOn(() -> Optional.of(waiting(search.missing())));

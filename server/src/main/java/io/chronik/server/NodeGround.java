@@ -55,8 +55,9 @@ record NodeGround(
         EventLoops loops = parts.opened(EventLoops.start(Runtime.getRuntime().availableProcessors()));
         CompletableFuture<HostPort> ownAddress = new CompletableFuture<>();
         ApiHandler looking = request -> {
-            var _ = ownAddress.thenAccept(own -> request.reply(new DescribeClusterResponse(
-                    ClusterSearch.answer(directory.clusterId(), config.nodeId(), directory.directoryId(), own))));
+            var _ = ownAddress.thenAccept(own -> request.reply(new DescribeClusterResponse(ClusterSearch.withCandidacy(
+                    ClusterSearch.answer(directory.clusterId(), config.nodeId(), directory.directoryId(), own),
+                    config.cluster().dynamicQuorum()))));
         };
         NodePeers peers =
                 parts.opened(new NodePeers(config, loops, strands.workers(), metrics.network(), tls.nodes(), looking));

@@ -76,14 +76,18 @@ class ThreeNodesTest {
         String founders = IntStream.rangeClosed(1, internalPorts.size())
                 .mapToObj(node -> node + "@127.0.0.1:" + internalPorts.get(node - 1))
                 .collect(Collectors.joining(","));
+        return config(id, internalPorts.get(id - 1), http, "controller.quorum.voters=" + founders);
+    }
+
+    private NodeConfig config(int id, int internalPort, String http, String peers) {
         List<String> settings = List.of(
                 "node.id=" + id,
                 "log.dirs=" + directory.resolve("node-" + id),
                 "listeners=PLAINTEXT://127.0.0.1:0",
-                "chronik.internal.listener=127.0.0.1:" + internalPorts.get(id - 1),
+                "chronik.internal.listener=127.0.0.1:" + internalPort,
                 "chronik.http.listener=" + http,
                 "chronik.sentinel.enable=false", // The process is the tests', not a node's.
-                "controller.quorum.voters=" + founders);
+                peers);
         return new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
     }
 
@@ -142,6 +146,27 @@ class ThreeNodesTest {
                     .atMost(Duration.ofSeconds(20))
                     .untilAsserted(() -> assertThat(partitions(admin, "t"))
                             .allMatch(partition -> partition.isr().size() == 3));
+        }
+    }
+
+    @Test
+    void newNodesThatListEachOtherFormOneClusterAndALaterOneJoinsIt() throws Exception {
+        // Given
+        List<Integer> ports = freePorts(4);
+        String servers =
+                ports.stream().limit(3).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        List<NodeConfig> configs = IntStream.rangeClosed(1, 4)
+                .mapToObj(id -> config(id, ports.get(id - 1), "off", "controller.quorum.bootstrap.servers=" + servers))
+                .toList();
+
+        // When
+        start(configs.subList(0, 3));
+        start(configs.subList(3, 4));
+
+        // Then
+        try (Admin admin = admin(nodes.getLast())) {
+            awaitVoters(admin);
+            assertThat(admin.describeCluster().nodes().get()).hasSize(4);
         }
     }
 

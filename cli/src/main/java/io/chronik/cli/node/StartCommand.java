@@ -14,6 +14,7 @@ import io.chronik.server.logging.LogFormat;
 import io.chronik.server.logging.Logging;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -70,7 +71,19 @@ public final class StartCommand implements Callable<Integer> {
     private final OptionSpec join = add(OptionSpec.builder("--join")
             .type(String.class)
             .paramLabel("HOST:PORT[,...]")
-            .description("Internal addresses of one or more members of a cluster that this node joins."));
+            .description("Internal addresses of one or more members of a cluster that this node joins. New nodes"
+                    + " that all have the same list, and are in it, form a cluster."));
+
+    private final OptionSpec standalone = add(OptionSpec.builder("--standalone")
+            .description("As for kafka-storage format: this node bootstraps the cluster of the --join list."));
+
+    private final OptionSpec initialControllers = add(OptionSpec.builder("--initial-controllers")
+            .type(String.class)
+            .paramLabel("ID@HOST:PORT:DIR,...")
+            .description("As for kafka-storage format: these nodes bootstrap the cluster, and others join it."));
+
+    private final OptionSpec noInitialControllers = add(OptionSpec.builder("--no-initial-controllers")
+            .description("As for kafka-storage format: this node never bootstraps a cluster."));
 
     private final OptionSpec config = add(OptionSpec.builder("-c", "--config")
             .type(Path.class)
@@ -160,6 +173,22 @@ public final class StartCommand implements Callable<Integer> {
         JavaLogging.bridge();
     }
 
+    /// Those of `--set`, and the one that the options of `kafka-storage format` stand for.
+    private List<String> settings() {
+        List<String> initial = new ArrayList<>();
+        if (isSet(standalone)) initial.add("standalone");
+        if (isSet(noInitialControllers)) initial.add("none");
+        if (initialControllers.getValue() != null) initial.add(initialControllers.getValue());
+        if (initial.size() > 1) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "use only one of --standalone, --initial-controllers and --no-initial-controllers");
+        }
+        List<String> all = new ArrayList<>(Objects.<List<String>>requireNonNullElse(sets.getValue(), List.of()));
+        initial.forEach(value -> all.add("chronik.initial.controllers=" + value));
+        return all;
+    }
+
     /// The node's settings: where each came from is the loader's business.
     NodeConfig load(Map<String, String> environment) {
         if (cluster.getValue() != null && join.getValue() != null) {
@@ -177,11 +206,7 @@ public final class StartCommand implements Callable<Integer> {
                 join.getValue());
         try {
             return new NodeConfigLoader(new KafkaConfigCatalog())
-                    .load(
-                            config.getValue(),
-                            environment,
-                            Objects.requireNonNullElse(sets.getValue(), List.of()),
-                            flags);
+                    .load(config.getValue(), environment, settings(), flags);
         } catch (ConfigProblem problem) {
             PrintWriter err = spec.commandLine().getErr();
             List<String> lines = problem.lines();

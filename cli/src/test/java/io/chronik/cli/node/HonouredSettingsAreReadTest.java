@@ -107,7 +107,11 @@ class HonouredSettingsAreReadTest {
     }
 
     private static boolean isNamed(String name) {
-        return TEXTS.contains(name) || TEXTS.contains(name.replaceFirst("^(leader|follower)", VARIABLE_PART));
+        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+            if (TEXTS.contains(name.substring(0, dot)) && TEXTS.contains(VARIABLE_PART + name.substring(dot)))
+                return true;
+        }
+        return TEXTS.contains(name);
     }
 
     private static boolean changesTransactions(ConfigKey key) {

@@ -9,11 +9,13 @@ import java.util.TreeMap;
 /// How the node takes part in a cluster. Times in milliseconds.
 ///
 /// `founders` has the nodes that form a new cluster, by id, with their internal addresses (`--cluster`); empty, or only
-/// this node, when it founds one by itself or joins. `members` are internal addresses of a cluster that exists, which
-/// this node joins when its data directory is new (`--join`). At most one of both says something.
+/// this node, when it founds one by itself or joins. `members` are the internal addresses of other nodes, whose cluster
+/// this node joins when its data directory is new (`--join`). `dynamicQuorum` says whether it may bootstrap a cluster
+/// with them when they have none.
 public record ClusterConfig(
         Map<Integer, HostPort> founders,
         List<HostPort> members,
+        DynamicQuorum dynamicQuorum,
         long heartbeatMs,
         long sessionTimeoutMs,
         boolean controlledShutdown,
@@ -61,10 +63,15 @@ public record ClusterConfig(
         return new TreeMap<>(founders);
     }
 
-    static ClusterConfig of(NodeSettings settings, Map<Integer, HostPort> founders, List<HostPort> members) {
+    static ClusterConfig of(
+            NodeSettings settings,
+            Map<Integer, HostPort> founders,
+            List<HostPort> members,
+            DynamicQuorum dynamicQuorum) {
         return new ClusterConfig(
                 founders,
                 members,
+                dynamicQuorum,
                 settings.number("broker.heartbeat.interval.ms"),
                 settings.number("broker.session.timeout.ms"),
                 settings.flag("controlled.shutdown.enable"),

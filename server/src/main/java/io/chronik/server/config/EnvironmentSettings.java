@@ -14,8 +14,13 @@ import java.util.regex.Pattern;
 record EnvironmentSettings(List<Setting> settings, List<String> others) {
     private static final String PREFIX = "KAFKA_";
     private static final String BITNAMI_PREFIX = "KAFKA_CFG_";
-    private static final Map<String, String> OTHER_NAMES =
-            Map.of("CLUSTER_ID", "chronik.cluster.id", "KAFKA_KRAFT_CLUSTER_ID", "chronik.cluster.id");
+    private static final Map<String, String> OTHER_NAMES = Map.of(
+            "CLUSTER_ID",
+            "chronik.cluster.id",
+            "KAFKA_KRAFT_CLUSTER_ID",
+            "chronik.cluster.id",
+            "KAFKA_INITIAL_CONTROLLERS",
+            DynamicQuorumRules.INITIAL);
     private static final Pattern NOT_A_SETTING = Pattern.compile(
             "KAFKA_(.*OPTS|LOG4J_.*|TOOLS_.*|JMX_.*|HOME|VERSION|DEBUG|MODE|USER|CLASSPATH|SCALA_VERSION|ENABLE_KRAFT"
                     + "|CREATE_TOPICS(_SEPARATOR)?|VOLUME_DIR|CONF_DIR|BASE_DIR|CERTS_DIR"

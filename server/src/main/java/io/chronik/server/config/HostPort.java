@@ -37,6 +37,11 @@ public record HostPort(String host, int port) {
         return InetAddress.getByName(host).isLoopbackAddress();
     }
 
+    /// Whether the host is written as a loopback address. Asks no resolver.
+    boolean isLocal() {
+        return host.equalsIgnoreCase("localhost") || host.startsWith("127.") || host.equals("::1");
+    }
+
     HostPort plus(int portOffset) {
         return port == 0 ? this : new HostPort(host, port + portOffset);
     }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// loopback instead of refused.
 final class ListenerPlan {
     private static final String LOOPBACK = "127.0.0.1";
+    private static final String LOOPBACK_LITERAL = "127(\\.\\d{1,3}){3}";
     private static final String NAMES = "ssl.principal.mapping.rules";
     private static final String ALLOW = "chronik.insecure.listener.allow";
 
@@ -48,14 +50,19 @@ final class ListenerPlan {
         Listener internal = null;
         for (Map.Entry<String, HostPort> entry : bound.entrySet()) {
             boolean controller = controllerNames().contains(entry.getKey());
-            if (controller && settings.isSet("chronik.internal.listener")) continue;
+            if (controller && (internal != null || settings.isSet("chronik.internal.listener"))) {
+                notices.add("listener " + entry.getKey() + " is ignored: a node has one internal listener, which is "
+                        + (internal != null ? internal.name() : "at chronik.internal.listener (--internal)"));
+                continue;
+            }
             Listener listener = listener(entry.getKey(), entry.getValue(), advertised.get(entry.getKey()));
-            if (!controller) clients.add(listener);
-            else if (internal == null) internal = listener;
+            if (controller) internal = listener;
+            else clients.add(listener);
         }
-        if (internal == null) internal = listener(internalName(), internalByItself, advertised.get(internalName()));
+        if (internal == null)
+            internal = listener(internalName(), besideClients(internalByItself, bound), advertised.get(internalName()));
         boolean httpIsSecure = isHttps(settings) && needsCertificate("HTTP");
-        if (http != null) http = guarded("chronik.http.listener", http, httpIsSecure);
+        if (http != null) http = guarded("chronik.http.listener", http, httpIsSecure, LOOPBACK);
         if (clients.isEmpty())
             problems.add("listeners has no listener for clients; add one, as PLAINTEXT://127.0.0.1:9092");
         checkOpen();
@@ -100,7 +107,48 @@ final class ListenerPlan {
 
     private Listener listener(String name, HostPort bind, @Nullable HostPort advertised) {
         String protocol = protocol(name);
-        return new Listener(name, protocol, guarded("listener " + name, bind, isSecure(name, protocol)), advertised);
+        HostPort actual = guarded("listener " + name, bind, isSecure(name, protocol), loopback(name, advertised));
+        return new Listener(name, protocol, actual, advertised == null ? null : withHost(name, advertised, actual));
+    }
+
+    /// The loopback address at which others expect a listener that has no host.
+    private String loopback(String name, @Nullable HostPort advertised) {
+        if (advertised != null && advertised.host().matches(LOOPBACK_LITERAL)) return advertised.host();
+        if (!name.equals(internalName())) return LOOPBACK;
+        return settings.list("controller.quorum.voters").stream()
+                .filter(voter -> voter.startsWith(settings.number("node.id") + "@"))
+                .map(voter -> voter.replaceAll(".*@|:.*", ""))
+                .filter(host -> host.matches(LOOPBACK_LITERAL))
+                .findFirst()
+                .orElse(LOOPBACK);
+    }
+
+    /// Kafka advertises the machine's name for an empty host. That name may not lead to a listener that is bound to one
+    /// address, so such a listener advertises that address.
+    private HostPort withHost(String name, HostPort advertised, HostPort bind) {
+        int port = advertised.port() != 0 ? advertised.port() : bind.port();
+        if (port == 0)
+            problems.add("advertised.listeners: clients can not connect to " + advertised + "; name a port, or remove "
+                    + name + " from it to advertise the port that the listener gets");
+        if (!advertised.host().isEmpty()) return new HostPort(advertised.host(), port);
+        Optional<String> host = bind.isWildcard() ? MachineName.canonical() : Optional.of(bind.host());
+        if (host.isEmpty())
+            problems.add("advertised.listeners: " + name + " has no host, and this machine's name does not resolve;"
+                    + " write a host that clients can reach");
+        else notices.add("advertised.listeners: " + name + " has no host, so it is advertised as " + host.get());
+        return new HostPort(host.orElse(LOOPBACK), port);
+    }
+
+    /// Configurations without a controller listener often give port 9093 to clients. Nobody looks for a single node's
+    /// internal listener, so any port will do.
+    private HostPort besideClients(HostPort internal, Map<String, HostPort> bound) {
+        boolean chosen = settings.isSet("chronik.internal.listener")
+                || !settings.list("controller.quorum.voters").isEmpty()
+                || !settings.list("controller.quorum.bootstrap.servers").isEmpty();
+        if (chosen || bound.values().stream().noneMatch(client -> client.port() == internal.port())) return internal;
+        notices.add("a client listener uses port " + internal.port() + ", so the internal listener takes a free port;"
+                + " set chronik.internal.listener (--internal) before other nodes join");
+        return new HostPort(internal.host(), 0);
     }
 
     private HostPort address(String key) {
@@ -176,7 +224,7 @@ final class ListenerPlan {
     }
 
     /// `asked` with the port offset, and never more open than the operator allowed.
-    private HostPort guarded(String what, HostPort asked, boolean secure) {
+    private HostPort guarded(String what, HostPort asked, boolean secure, String loopback) {
         if (asked.port() != 0 && asked.port() + portOffset > 65_535) {
             problems.add("chronik.port.offset is " + portOffset + ", which makes port " + asked.port()
                     + " larger than 65535; lower it");
@@ -187,7 +235,7 @@ final class ListenerPlan {
         if (bind.host().isEmpty()) {
             notices.add(what + " names no host and is not secured: bound to loopback only; set " + ALLOW
                     + "=true to let other machines connect");
-            return new HostPort(LOOPBACK, bind.port());
+            return new HostPort(loopback, bind.port());
         }
         try {
             if (!bind.isLoopback()) open.add(what + " on " + bind);
@@ -208,21 +256,33 @@ final class ListenerPlan {
             if (!bound.containsKey(name) && !name.equals(internalName()))
                 problems.add("advertised.listeners names " + name + ", which is not one of listeners ("
                         + String.join(", ", bound.keySet()) + "); add it there or remove it here");
-            if (address.isWildcard() || address.port() == 0)
+            if (address.isWildcard() && !address.host().isEmpty())
                 problems.add("advertised.listeners: clients can not connect to " + address
                         + "; name a host and port that they reach");
         });
     }
 
     private void checkPorts(List<Listener> clients, Listener internal, @Nullable HostPort http) {
-        Map<Integer, String> users = new HashMap<>();
-        for (Listener client : clients) checkPort(users, client.bind().port(), "listener " + client.name());
-        checkPort(users, internal.bind().port(), "listener " + internal.name());
-        if (http != null) checkPort(users, http.port(), "chronik.http.listener");
+        Map<String, HostPort> users = new LinkedHashMap<>();
+        for (Listener client : clients) checkPort(users, client.bind(), "listener " + client.name());
+        checkPort(users, internal.bind(), "listener " + internal.name());
+        if (http != null) checkPort(users, http, "chronik.http.listener");
     }
 
-    private void checkPort(Map<Integer, String> users, int port, String user) {
-        String other = port == 0 ? null : users.putIfAbsent(port, user);
-        if (other != null) problems.add(other + " and " + user + " both use port " + port + "; change one");
+    private void checkPort(Map<String, HostPort> users, HostPort address, String user) {
+        users.entrySet().stream()
+                .filter(other -> collide(other.getValue(), address))
+                .findFirst()
+                .ifPresent(other -> problems.add(
+                        other.getKey() + " and " + user + " both use port " + address.port() + "; change one"));
+        users.put(user, address);
+    }
+
+    /// An IPv4 and an IPv6 address may share a port (KIP-797).
+    private static boolean collide(HostPort one, HostPort other) {
+        if (one.port() == 0 || one.port() != other.port()) return false;
+        return one.isWildcard()
+                || other.isWildcard()
+                || one.host().contains(":") == other.host().contains(":");
     }
 }

@@ -39,6 +39,7 @@ public final class NodeConfigLoader {
         places.readEnvironment(environment);
         places.readSets(sets);
         places.readFlags(flags);
+        places.deriveListeners();
 
         Setting unknown = places.merged().get(UNKNOWN);
         ConfigProviders providers = new ConfigProviders(values(places.merged()), environment);
@@ -59,7 +60,7 @@ public final class NodeConfigLoader {
     private static NodeConfig make(NodeSettings settings, Rules rules, List<String> notices) {
         Listeners listeners = rules.follow(problems -> new ListenerPlan(settings, problems, notices).make());
         ClusterConfig cluster = rules.follow(problems -> {
-            if (listeners != null) return ClusterRules.read(settings, listeners, problems);
+            if (listeners != null) return ClusterRules.read(settings, listeners, problems, notices);
             ClusterRules.checkWithoutListeners(settings, problems);
             return null;
         });
@@ -69,6 +70,11 @@ public final class NodeConfigLoader {
             return settings;
         });
         Storage storage = rules.follow(problems -> storage(settings, problems));
+        rules.follow(problems -> {
+            if (cluster != null && storage != null && rules.isSet(ZooKeeperRules.CONNECT))
+                ZooKeeperRules.check(settings, cluster, storage, problems, notices);
+            return settings;
+        });
         rules.throwProblems();
         // Without a problem, each of them was made.
         return make(settings, requireNonNull(listeners), requireNonNull(cluster), requireNonNull(storage), notices);
@@ -89,12 +95,12 @@ public final class NodeConfigLoader {
                 notices.stream().map(Printable::text).toList());
     }
 
-    /// Where `--cluster` says that this node is, others reach it.
+    /// Where the list of voters or of bootstrap servers says that this node is, others reach it.
     private static Listeners advertisingItself(Listeners listeners, ClusterConfig cluster, int nodeId) {
-        HostPort own = cluster.founders().get(nodeId);
-        return own == null
-                        || cluster.founders().size() == 1
-                        || listeners.internal().advertised() != null
+        HostPort own = cluster.founders().size() > 1
+                ? cluster.founders().get(nodeId)
+                : cluster.dynamicQuorum().ownAddress();
+        return own == null || listeners.internal().advertised() != null
                 ? listeners
                 : listeners.withInternalAdvertised(own);
     }

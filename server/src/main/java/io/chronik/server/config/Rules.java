@@ -44,6 +44,12 @@ final class Rules {
         return found.isEmpty() ? made : null;
     }
 
+    /// Also for settings that are ignored.
+    boolean isSet(String name) {
+        Setting setting = settings.get(name);
+        return setting != null && !setting.value().isBlank();
+    }
+
     void throwProblems() {
         if (!problems.isEmpty()) throw new ConfigProblem(List.copyOf(problems));
     }

@@ -10,10 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// Gathers what was set at all places, each setting with the place that won. A part that can not be read is a problem,
 /// and the rest is gathered all the same.
 final class SettingPlaces {
+    private static final String ADVERTISED_VARIABLE = "KAFKA_ADVERTISED_LISTENERS";
+    /// The host of an address: a name, an IPv6 address in brackets, or placeholders.
+    private static final Pattern HOST = Pattern.compile("://(?:\\[[^]]*]|\\$\\{[^}]*}|[^:,])*+:");
+
     private final KafkaConfigCatalog catalog;
     private final List<String> problems;
     private final List<String> notices;
@@ -62,6 +67,7 @@ final class SettingPlaces {
             if (before != null) reportIfDifferent(before, setting);
             put(setting);
         }
+        FormatArguments.of(environment, notices).forEach(this::put);
         if (!found.others().isEmpty())
             notices.add("No settings of a node, so without effect on it: " + String.join(", ", found.others()));
     }
@@ -103,6 +109,19 @@ final class SettingPlaces {
                 .ifPresent(address ->
                         settings.add(new Setting("chronik.internal.listener", address.toString(), "--cluster")));
         settings.forEach(this::put);
+    }
+
+    /// As the images apache/kafka and confluentinc/cp-kafka do: where only the variable of the advertised listeners is
+    /// set, the node listens on their ports. Call it when all places have been read.
+    void deriveListeners() {
+        Setting advertised = merged.get("advertised.listeners");
+        if (advertised == null
+                || !advertised.origin().equals(ADVERTISED_VARIABLE)
+                || advertised.value().isBlank()) return;
+        if (!elements("listeners", "").isEmpty()) return;
+        String listeners = HOST.matcher(advertised.value()).replaceAll("://:");
+        put(new Setting("listeners", listeners, ADVERTISED_VARIABLE));
+        notices.add("listeners is not set, so it follows " + ADVERTISED_VARIABLE + ": " + listeners);
     }
 
     /// `--listen` is about clients: listeners for controllers that were set elsewhere stay.

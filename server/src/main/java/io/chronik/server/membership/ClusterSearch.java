@@ -1,6 +1,8 @@
 package io.chronik.server.membership;
 
 import io.chronik.base.Lane;
+import io.chronik.server.config.ClusterConfig;
+import io.chronik.server.config.DynamicQuorum;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.membership.Formation.Answer;
 import io.chronik.server.membership.Formation.Next;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +42,18 @@ public final class ClusterSearch {
         CompletionStage<Answer> ask(HostPort address);
     }
 
-    private final Formation formation;
+    /// How the responses lead to a cluster.
+    public interface Rule {
+        /// Addresses of all that may know something.
+        List<HostPort> toAsk();
+
+        /// `answers` by address; an address without one is silent.
+        ///
+        /// @throws DataDirectoryRefused when the nodes are of different clusters
+        Next next(Map<HostPort, Answer> answers);
+    }
+
+    private final Rule formation;
     private final Question question;
     private final Lane lane;
     private final CompletableFuture<Next> done = new CompletableFuture<>();
@@ -48,10 +62,17 @@ public final class ClusterSearch {
 
     private long remindAtMs;
 
-    public ClusterSearch(Formation formation, Question question, Lane lane) {
+    public ClusterSearch(Rule formation, Question question, Lane lane) {
         this.formation = formation;
         this.question = question;
         this.lane = lane;
+    }
+
+    /// The rule that the configuration of a node asks for.
+    public static Rule rule(int nodeId, Uuid directoryId, ClusterConfig cluster) {
+        return cluster.founders().isEmpty()
+                ? new DynamicFormation(nodeId, directoryId, cluster.dynamicQuorum(), cluster.members())
+                : new Formation(nodeId, new TreeMap<>(cluster.founders()), cluster.members());
     }
 
     /// [Next.Found] or [Next.Join]; fails with [DataDirectoryRefused].
@@ -106,6 +127,11 @@ public final class ClusterSearch {
         return answer;
     }
 
+    /// `answer` with the node's candidacy, in the field for authorized operations, which nobody asks for here either.
+    public static DescribeClusterResponseData withCandidacy(DescribeClusterResponseData answer, DynamicQuorum quorum) {
+        return answer.setClusterAuthorizedOperations(quorum.candidacy());
+    }
+
     /// What such an answer, or a member's, says.
     public static Answer read(DescribeClusterResponseData answer) {
         if (answer.errorCode() != 0) return new Answer.Silence();
@@ -114,7 +140,8 @@ public final class ClusterSearch {
         DescribeClusterBroker node = answer.brokers().iterator().next();
         if (node.rack() == null) return new Answer.Silence();
         return new Answer.Looking(
-                new NewNode(node.brokerId(), Uuid.fromString(node.rack()), new HostPort(node.host(), node.port())));
+                new NewNode(node.brokerId(), Uuid.fromString(node.rack()), new HostPort(node.host(), node.port())),
+                answer.clusterAuthorizedOperations());
     }
 
     private void round() {

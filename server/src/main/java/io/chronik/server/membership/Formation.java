@@ -1,5 +1,6 @@
 package io.chronik.server.membership;
 
+import io.chronik.server.config.DynamicQuorum;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.DataDirectoryRefused;
 import io.chronik.server.quorum.NewNode;
@@ -21,7 +22,8 @@ import java.util.TreeMap;
 /// @param self this node's id
 /// @param founders the nodes that form a new cluster, by id, with their internal addresses; empty when others do
 /// @param members internal addresses of nodes of a cluster that exists
-public record Formation(int self, SortedMap<Integer, HostPort> founders, List<HostPort> members) {
+public record Formation(int self, SortedMap<Integer, HostPort> founders, List<HostPort> members)
+        implements ClusterSearch.Rule {
     public Formation {
         founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
         members = List.copyOf(members);
@@ -32,8 +34,12 @@ public record Formation(int self, SortedMap<Integer, HostPort> founders, List<Ho
         /// No answer, or none that a node gives.
         record Silence() implements Answer {}
 
-        /// Another that looks for its cluster.
-        record Looking(NewNode node) implements Answer {}
+        /// Another that looks for its cluster. `candidacy` is its [DynamicQuorum#candidacy].
+        record Looking(NewNode node, int candidacy) implements Answer {
+            public Looking(NewNode node) {
+                this(node, DynamicQuorum.OTHER_RULE);
+            }
+        }
 
         record Member(String clusterId) implements Answer {}
     }
@@ -62,7 +68,7 @@ public record Formation(int self, SortedMap<Integer, HostPort> founders, List<Ho
         return toAsk().isEmpty();
     }
 
-    /// Addresses of all that may know something.
+    @Override
     public List<HostPort> toAsk() {
         List<HostPort> addresses = new ArrayList<>();
         founders.forEach((id, address) -> {
@@ -72,9 +78,7 @@ public record Formation(int self, SortedMap<Integer, HostPort> founders, List<Ho
         return addresses;
     }
 
-    /// `answers` by address; an address without one is silent.
-    ///
-    /// @throws DataDirectoryRefused when the nodes are of different clusters
+    @Override
     public Next next(Map<HostPort, Answer> answers) {
         SortedMap<String, HostPort> clusters = new TreeMap<>();
         answers.forEach((address, answer) -> {
@@ -93,7 +97,7 @@ public record Formation(int self, SortedMap<Integer, HostPort> founders, List<Ho
     private List<NewNode> others(Map<HostPort, Answer> answers) {
         List<NewNode> others = new ArrayList<>();
         founders.forEach((id, address) -> {
-            if (id != self && answers.get(address) instanceof Answer.Looking(NewNode other)) others.add(other);
+            if (id != self && answers.get(address) instanceof Answer.Looking other) others.add(other.node());
         });
         return others;
     }
@@ -116,6 +120,7 @@ public record Formation(int self, SortedMap<Integer, HostPort> founders, List<Ho
                 case Answer.Member(String clusterId) -> throw new IllegalStateException("member of " + clusterId);
             }
         });
+        if (founders.size() > 1) return missing; // The other addresses are of nodes that join later.
         for (HostPort address : members) {
             if (!(answers.get(address) instanceof Answer.Member)) missing.add("a member of a cluster at " + address);
         }

@@ -1,0 +1,37 @@
+package io.chronik.server.config;
+
+import java.nio.file.Files;
+import java.util.List;
+
+/// Brokers that found each other through ZooKeeper do not find each other here: each would become a cluster of its own.
+final class ZooKeeperRules {
+    static final String CONNECT = "zookeeper.connect";
+
+    private static final String FIX = "for a cluster of several nodes, give each a controller listener and the same"
+            + " controller.quorum.voters";
+    private static final List<String> REPLICA_COUNTS = List.of(
+            "default.replication.factor",
+            "min.insync.replicas",
+            "offsets.topic.replication.factor",
+            "transaction.state.log.replication.factor");
+
+    private ZooKeeperRules() {}
+
+    /// For a configuration that names a ZooKeeper. A node that already has data keeps starting.
+    static void check(
+            NodeSettings settings,
+            ClusterConfig cluster,
+            NodeConfig.Storage storage,
+            List<String> problems,
+            List<String> notices) {
+        if (!cluster.foundsAlone() || Files.exists(storage.directory().resolve("node.properties"))) return;
+        for (String count : REPLICA_COUNTS) {
+            if (settings.number(count) <= 1) continue;
+            problems.add(count + " is " + settings.number(count) + ", but Chronik does not find other nodes through "
+                    + CONNECT + "; " + FIX + ". For a single node, remove " + CONNECT);
+            return;
+        }
+        if (settings.isSet("node.id"))
+            notices.add("This node bootstraps a cluster of its own, whichever brokers share its ZooKeeper; " + FIX);
+    }
+}
