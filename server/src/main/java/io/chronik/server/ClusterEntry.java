@@ -14,6 +14,7 @@ import io.chronik.server.quorum.MetadataDirectory;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.PeerQuorumQuestion;
 import io.chronik.server.quorum.PeerRaftChannel;
+import io.chronik.server.quorum.RaftPeers;
 import io.chronik.server.quorum.RaftSettings;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -40,13 +41,17 @@ record ClusterEntry(NodeGround ground, Readiness readiness) {
                 identity,
                 directory,
                 raft,
-                ground.metrics()
-                        .metered(new PeerRaftChannel(
-                                peers.network(), raft.listener(), raft.times().request())),
+                new RaftPeers(
+                        ground.metrics()
+                                .metered(new PeerRaftChannel(
+                                        peers.network(),
+                                        raft.listener(),
+                                        raft.times().request())),
+                        peers.clocks().quorum()),
                 timers,
                 controllerSettings(),
                 new KafkaConfigCatalog(),
-                strands.lane("controller", peers.clock()),
+                peers.clocks().sessions().on(strands.lane("controller", peers.clock())),
                 strands.lane("images"),
                 onFatal);
     }

@@ -65,6 +65,7 @@ final class Membership implements AutoCloseable, ControllerSession.Events {
                         config.cluster().heartbeatMs(),
                         config.cluster().sessionTimeoutMs()),
                 ground.strands().lane("controller session", ground.peers().clock()),
+                ground.peers().clocks().sessions(),
                 ground.peers().network(),
                 quorum.log(),
                 this,

@@ -7,11 +7,10 @@ import io.chronik.server.controller.ControllerService;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataDirectory;
 import io.chronik.server.quorum.MetadataLog;
-import io.chronik.server.quorum.NoPeers;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftHost;
+import io.chronik.server.quorum.RaftPeers;
 import io.chronik.server.quorum.RaftSettings;
-import io.chronik.server.quorum.RaftTransport;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -58,7 +57,7 @@ public final class MetadataQuorum implements AutoCloseable {
             Lane lane,
             Lane listeners,
             Consumer<Throwable> onFatal) {
-        NoPeers alone = new NoPeers(raftSettings.listener());
+        RaftPeers alone = RaftPeers.none(raftSettings.listener());
         return start(
                 identity, directory, raftSettings, alone, lane, controllerSettings, catalog, lane, listeners, onFatal);
     }
@@ -72,7 +71,7 @@ public final class MetadataQuorum implements AutoCloseable {
             NodeIdentity identity,
             MetadataDirectory directory,
             RaftSettings raftSettings,
-            RaftTransport transport,
+            RaftPeers peers,
             Lane timers,
             ControllerSettings controllerSettings,
             ConfigCatalog catalog,
@@ -82,7 +81,7 @@ public final class MetadataQuorum implements AutoCloseable {
         ExecutorService publisher = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("chronik-images").factory());
         AppliedImage image = new AppliedImage(event -> handOver(publisher, () -> listeners.execute(event)));
-        RaftHost raft = new RaftHost(identity, directory, raftSettings, transport, timers, image, onFatal);
+        RaftHost raft = new RaftHost(identity, directory, raftSettings, peers, timers, image, onFatal);
         // Has a thread only while there are requests to decide.
         ExecutorService decider = new ThreadPoolExecutor(
                 0,

@@ -15,6 +15,7 @@ import io.chronik.server.deputy.InnerWay;
 import io.chronik.server.http.AdminHttp;
 import io.chronik.server.http.Site;
 import io.chronik.server.lane.Strands;
+import io.chronik.server.liveness.SilenceClock;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.BindFailure;
 import io.chronik.server.net.Encryption;
@@ -148,20 +149,24 @@ public final class Node implements AutoCloseable {
         httpAddress()
                 .ifPresent(
                         address -> LOG.atInfo().addKeyValue("address", address).log("HTTP listening"));
-        SentinelProcess sentinel = parts.opened(
-                new SentinelProcess(config.cluster().sessionTimeoutMs(), clientPorts(), metrics.sentinel()));
-        // Its JVM comes up meanwhile. A node alone has nowhere to send its clients, and needs none.
-        boolean watched = config.cluster().sentinel();
-        if (watched && !config.cluster().foundsAlone()) sentinel.start();
-
+        SilenceClock sessions = ground.peers().clocks().sessions();
+        metrics.timeoutFactor(sessions::factor);
+        SentinelProcess sentinel = parts.opened(new SentinelProcess(
+                config.cluster().sessionTimeoutMs(), sessions::factor, clientPorts(), metrics.sentinel()));
+        // A node alone has no peer to wait for and nowhere to send its clients, so it needs neither of these.
+        Runnable onPeers = () -> {
+            ground.peers().load().start();
+            if (config.cluster().sentinel()) sentinel.start();
+        };
+        // The sentinel's JVM comes up meanwhile.
+        if (!config.cluster().foundsAlone()) onPeers.run();
         MetadataQuorum quorum = parts.opened(
                 new ClusterEntry(ground, readiness).enter(failure -> fail("the metadata quorum failed", failure)));
         serve(ground, quorum, state);
         sentinel.onListening();
-        if (watched)
-            quorum.image().addListener(delta -> {
-                if (delta.after().nodes().size() > 1) sentinel.start();
-            });
+        quorum.image().addListener(delta -> {
+            if (delta.after().nodes().size() > 1) onPeers.run();
+        });
         sentinel.awaitWatched(SENTINEL_MS);
     }
 

@@ -10,6 +10,8 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.deputy.DeputyDoor;
+import io.chronik.server.liveness.LoadMonitor;
+import io.chronik.server.liveness.RunQueue;
 import io.chronik.server.net.BindFailure;
 import io.chronik.server.net.EventLoops;
 import io.chronik.server.net.KafkaListener;
@@ -22,6 +24,7 @@ import io.chronik.server.peer.PeerAddresses;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.security.tls.NodesTls;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -42,6 +45,8 @@ final class NodePeers implements AutoCloseable {
     private final KafkaListener listener;
     private final InternalApis apis;
     private final NettyPeerNetwork peers;
+    private final LoadMonitor load;
+    private final FailureClocks clocks;
     private final DeputyDoor deputies = new DeputyDoor();
     private volatile PeerAddresses addresses = _ -> Optional.empty();
     private volatile Optional<String> clusterId = Optional.empty();
@@ -59,6 +64,11 @@ final class NodePeers implements AutoCloseable {
             ApiHandler looking)
             throws BindFailure {
         loops = EventLoops.start(1);
+        load = new LoadMonitor(
+                loops.dialer(Runnable::run),
+                new RunQueue(Path.of("/proc")),
+                config.cluster().sessionTimeoutMs());
+        clocks = FailureClocks.of(config.settings(), load);
         peers = new NettyPeerNetwork(
                 config.nodeId(),
                 loops,
@@ -66,7 +76,8 @@ final class NodePeers implements AutoCloseable {
                 workers,
                 node -> addresses.internalAddress(node),
                 () -> clusterId,
-                tls);
+                tls,
+                load.loadAware());
         apis = new InternalApis(new Apis.Builder(Guard.OPEN)
                 .forNodes()
                 .add(ApiKeys.DESCRIBE_CLUSTER, looking)
@@ -102,6 +113,14 @@ final class NodePeers implements AutoCloseable {
 
     PeerNetwork network() {
         return peers;
+    }
+
+    LoadMonitor load() {
+        return load;
+    }
+
+    FailureClocks clocks() {
+        return clocks;
     }
 
     /// Timers on the event loop of all but the replicas' fetches.

@@ -48,7 +48,7 @@ record NodeReplicas(
         PartitionRegistry registry = parts.opened(new PartitionRegistry(
                 config.nodeId(),
                 ground.store(),
-                ground.strands()::lane,
+                name -> ground.peers().clocks().replicas().on(ground.strands().lane(name)),
                 ground.strands().workers(),
                 ground.clock(),
                 settings,

@@ -33,6 +33,7 @@ final class Cluster {
     private final SimulatedTransactions transactions;
     private final Map<String, String> traced = new TreeMap<>();
     private long connections;
+    private double runnablePerCpu;
 
     static boolean hasTransactions(long seed) {
         return new Chance(seed, "transactions").percent(TRANSACTIONS_PERCENT);
@@ -162,6 +163,15 @@ final class Cluster {
     /// What is committed.
     ClusterImage image() {
         return quorum.image();
+    }
+
+    /// The length of the run queue, which all nodes share.
+    double runnablePerCpu() {
+        return runnablePerCpu;
+    }
+
+    void setRunnablePerCpu(double runnable) {
+        runnablePerCpu = runnable;
     }
 
     long newConnectionId() {

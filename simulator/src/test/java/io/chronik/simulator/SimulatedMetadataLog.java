@@ -247,12 +247,6 @@ final class SimulatedMetadataLog implements MetadataLog {
     }
 
     @Override
-    public void resign(int epoch) {
-        if (leader.epoch() == epoch && leader.nodeId() == node.id())
-            cluster.quorum().elect();
-    }
-
-    @Override
     public void onLeaderGone(Leader gone) {}
 
     @Override

@@ -19,6 +19,7 @@ import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.controller.DirectControllerChannel;
 import io.chronik.server.controller.ForwardingMetadata;
+import io.chronik.server.liveness.LoadMonitor;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
 import io.chronik.server.net.ClientRequest;
@@ -62,6 +63,7 @@ final class SimulatedNode {
     private @Nullable Running running;
     private int incarnation;
     private boolean lostDisk;
+    private int clientDropCount;
 
     /// How much of the metadata its disk has.
     private int storedEntries = 1;
@@ -142,6 +144,11 @@ final class SimulatedNode {
         lostDisk = true;
     }
 
+    /// How often it has closed the connections of all its clients.
+    int clientDropCount() {
+        return clientDropCount;
+    }
+
     boolean hasLostDisk() {
         return lostDisk;
     }
@@ -169,6 +176,7 @@ final class SimulatedNode {
     final class Running implements PartitionPeers, ControllerSession.Events {
         private final int incarnation;
         private final SimulatedProcess process;
+        private final LoadMonitor load;
         private final SimulatedStore store;
         private final AppliedImage image;
         private final SimulatedMetadataLog metadata;
@@ -192,6 +200,7 @@ final class SimulatedNode {
         Running(int incarnation) {
             this.incarnation = incarnation;
             this.process = new SimulatedProcess(cluster.time(), chance, () -> cluster.afterEvent(SimulatedNode.this));
+            this.load = new LoadMonitor(process.exactLane(), cluster::runnablePerCpu, SESSION_MS);
             SimulatedLogs logs =
                     SimulatedLogs.open(disk, DATA, options(), new LogBackground(), chance.random()::nextLong);
             this.store = new SimulatedStore(
@@ -202,7 +211,7 @@ final class SimulatedNode {
             this.image = new AppliedImage(process.quietLane()::execute);
             this.metadata = new SimulatedMetadataLog(cluster, SimulatedNode.this, process, chance, image);
             this.controller = new ControllerService(
-                    process.quietLane(),
+                    load.loadAware().on(process.quietLane()),
                     new NodeIdentity(CLUSTER_ID, id, directoryId),
                     metadata,
                     image,
@@ -211,7 +220,8 @@ final class SimulatedNode {
             // Coordinators ask for what clients may ask for, too.
             this.handlers = new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS);
             handlers.putAll(new NodeHandlers(controller).handlers());
-            this.peers = new SimulatedPeers(cluster, id, process, chance);
+            this.peers = new SimulatedPeers(
+                    cluster, id, process, chance, load.loadAware().on(process.exactLane()));
             this.session = session(Math.max(-1, cluster.quorum().lastIndexAfter(storedEntries)));
             DirectControllerChannel channel = new DirectControllerChannel(process.quietLane(), peers, metadata);
             this.isrProposals =
@@ -220,7 +230,7 @@ final class SimulatedNode {
             this.registry = new PartitionRegistry(
                     id,
                     store,
-                    name -> process.lane(),
+                    name -> load.withoutPauses().on(process.lane()),
                     step -> process.afterUs(chance.between(0, 3_000), step),
                     () -> cluster.time().nowMs(),
                     cluster.topics(),
@@ -249,9 +259,10 @@ final class SimulatedNode {
                     recoveredIndex,
                     HEARTBEAT_MS,
                     SESSION_MS);
-            return new ControllerSession(settings, process.quietLane(), peers, metadata, this, fatal -> {
-                throw new SimulationFailure("node " + id + " can't go on: " + fatal);
-            });
+            return new ControllerSession(
+                    settings, process.quietLane(), load.loadAware(), peers, metadata, this, fatal -> {
+                        throw new SimulationFailure("node " + id + " can't go on: " + fatal);
+                    });
         }
 
         private final class LogBackground implements SimulatedLogs.Background {
@@ -279,6 +290,11 @@ final class SimulatedNode {
                     500,
                     cluster.faults().journal() ? 256 << 10 : 0,
                     0);
+        }
+
+        /// By how much its timeouts are extended.
+        int timeoutFactor() {
+            return load.loadAware().factor();
         }
 
         SimulatedProcess process() {
@@ -336,6 +352,7 @@ final class SimulatedNode {
         // ---- As Membership and Node do ----
 
         private void begin() {
+            load.start();
             controller.onControllerChange(session::onLeader);
             controller.probeNodesWith(this::probe);
             metadata.begin(controller);
@@ -358,6 +375,7 @@ final class SimulatedNode {
         @Override
         public void onServing(boolean serving) {
             cluster.trace("node %d serves: %s", id, serving);
+            if (!serving) clientDropCount++;
         }
 
         private void leave(Runnable whenClosed) {

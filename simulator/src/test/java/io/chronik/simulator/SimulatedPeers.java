@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerNetwork;
@@ -29,9 +30,11 @@ final class SimulatedPeers implements PeerNetwork {
     private final int self;
     private final SimulatedProcess process;
     private final Chance chance;
+    private final Lane heartbeatTimeouts;
     private final Map<Key, Link> links = new TreeMap<>();
 
-    SimulatedPeers(Cluster cluster, int self, SimulatedProcess process, Chance chance) {
+    SimulatedPeers(Cluster cluster, int self, SimulatedProcess process, Chance chance, Lane heartbeatTimeouts) {
+        this.heartbeatTimeouts = heartbeatTimeouts;
         this.cluster = cluster;
         this.self = self;
         this.process = process;
@@ -40,7 +43,9 @@ final class SimulatedPeers implements PeerNetwork {
 
     @Override
     public PeerConnection to(int nodeId, Purpose purpose) {
-        return links.computeIfAbsent(new Key(nodeId, purpose), key -> new Link(nodeId));
+        return links.computeIfAbsent(
+                new Key(nodeId, purpose),
+                key -> new Link(nodeId, purpose == Purpose.HEARTBEAT ? heartbeatTimeouts : process.exactLane()));
     }
 
     @Override
@@ -63,11 +68,13 @@ final class SimulatedPeers implements PeerNetwork {
 
     private final class Link implements PeerConnection {
         private final int node;
+        private final Lane timeouts;
         private final List<Consumer<Reason>> told = new ArrayList<>();
         private @Nullable PeerWire wire;
 
-        Link(int node) {
+        Link(int node, Lane timeouts) {
             this.node = node;
+            this.timeouts = timeouts;
         }
 
         @Override
@@ -82,7 +89,7 @@ final class SimulatedPeers implements PeerNetwork {
             if (wire == null) wire = new PeerWire(cluster, self, node, process, chance, this::onClosed);
             PeerWire over = wire;
             over.send(request, answer);
-            process.afterMs(timeoutMs, () -> {
+            timeouts.after(timeoutMs, () -> {
                 if (!answer.isDone()) over.close(Reason.TIMED_OUT);
             });
         }

@@ -84,6 +84,30 @@ final class SimulatedProcess {
         return new ProcessLane(() -> {}, 1, 3_000);
     }
 
+    /// Runs each event when it is due, and takes nothing from the seed's chance.
+    Lane exactLane() {
+        return new Lane() {
+            @Override
+            public void execute(Runnable event) {
+                afterUs(0, event);
+            }
+
+            @Override
+            public Timer after(long delayMs, Runnable event) {
+                boolean[] cancelled = new boolean[1];
+                afterMs(delayMs, () -> {
+                    if (!cancelled[0]) event.run();
+                });
+                return () -> cancelled[0] = true;
+            }
+
+            @Override
+            public long nowMs() {
+                return time.nowMs();
+            }
+        };
+    }
+
     /// Of somebody who has much to read, or little to hurry for.
     Lane slowLane() {
         return new ProcessLane(() -> {}, 20, 30_000);

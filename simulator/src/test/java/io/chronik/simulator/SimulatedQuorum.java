@@ -204,10 +204,20 @@ final class SimulatedQuorum {
             silentSinceUs = cluster.time().nowUs();
             boolean gone = leader == null || !leader.process().isAlive();
             patienceUs = gone ? chance.between(0, 60_000) : chance.between(30_000, 200_000);
-        } else if (cluster.time().nowUs() - silentSinceUs > patienceUs) {
+        } else if (cluster.time().nowUs() - silentSinceUs > patienceUs * timeoutFactor()) {
             elect();
         }
         cluster.time().afterMs(LOOK_MS, this::look);
+    }
+
+    /// Raft's timeouts run on each voter's clock, and the voter that waits least begins the election.
+    private int timeoutFactor() {
+        return cluster.nodes().stream()
+                .filter(node -> isVoter(node.id()))
+                .flatMap(node -> node.running().stream())
+                .mapToInt(SimulatedNode.Running::timeoutFactor)
+                .min()
+                .orElse(1);
     }
 
     /// Another leader, or the same in another epoch, when there is a majority. Of what was proposed some is in the new

@@ -2,6 +2,7 @@ package io.chronik.server.membership;
 
 import io.chronik.base.Lane;
 import io.chronik.metadata.MetadataLevels;
+import io.chronik.server.liveness.SilenceClock;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerConnection.PeerAnswer;
 import io.chronik.server.peer.PeerConnection.Reason;
@@ -34,6 +35,9 @@ import org.slf4j.LoggerFactory;
 /// A node that the controller has not heard of for most of a session is *isolated*: it tells so, and takes no clients,
 /// because they would wait here for what the others no longer count. Safety does not rest on that: leader epochs give
 /// it. A node that is the controller itself is never isolated.
+///
+/// Isolation is measured on a [SilenceClock], so neither a pause of this node nor an overloaded machine causes it.
+/// Heartbeats keep real time: the controller's machine may not be overloaded.
 public final class ControllerSession {
     /// Told on the session's lane; must not block.
     public interface Events {
@@ -63,6 +67,7 @@ public final class ControllerSession {
 
     private final SessionSettings node;
     private final Lane lane;
+    private final SilenceClock clock;
     private final PeerNetwork peers;
     private final MetadataLog log;
     private final Events events;
@@ -87,11 +92,6 @@ public final class ControllerSession {
     private boolean sentLeaving;
     private Lane.@Nullable Timer next;
     private @Nullable Leader lastLeader;
-    /// This node, in the epoch in which it stood still: until another is known, what it says as the controller
-    /// counts for nothing. One that still leads after a session time-out was never replaced.
-    private @Nullable Leader outdated;
-    private long outdatedUntilMs;
-    private long lastWatchMs;
     private @Nullable Errors lastRefusal;
 
     private enum State {
@@ -104,12 +104,14 @@ public final class ControllerSession {
     public ControllerSession(
             SessionSettings node,
             Lane lane,
+            SilenceClock clock,
             PeerNetwork peers,
             MetadataLog log,
             Events events,
             Consumer<Throwable> onFatal) {
         this.node = node;
         this.lane = lane;
+        this.clock = clock;
         this.peers = peers;
         this.log = log;
         this.events = events;
@@ -119,8 +121,8 @@ public final class ControllerSession {
     /// Begins to register. The answer completes when the controller first counts on this node.
     public CompletableFuture<Void> start() {
         lane.execute(() -> {
-            lastHeardMs = lane.nowMs();
-            lastWatchMs = lastHeardMs;
+            lastHeardMs = nowMs();
+
             speak();
             watch();
         });
@@ -144,7 +146,7 @@ public final class ControllerSession {
     /// that is never let go stops anyway, when its owner's patience ends.
     public CompletableFuture<Void> shutDown() {
         lane.execute(() -> {
-            if (!leaving) leavingSinceMs = lane.nowMs();
+            if (!leaving) leavingSinceMs = nowMs();
             leaving = true;
             speakNow();
         });
@@ -178,13 +180,12 @@ public final class ControllerSession {
         if (stopped) return;
         Leader leader = log.leader();
         if (isDeposed(leader)) {
-            lastHeardMs = lane.nowMs() - node.sessionTimeoutMs();
-            sendClientsAwayIfIsolated();
+            lastHeardMs = nowMs() - isolatedAfterMs() + deposedGraceMs();
+            lane.after(deposedGraceMs() + 1, this::sendClientsAwayIfIsolated);
         }
         lastLeader = leader;
         long mine = ++asked;
-        boolean inDoubt = leader.equals(outdated) && lane.nowMs() < outdatedUntilMs;
-        waiting = leader.known() && !inDoubt;
+        waiting = leader.known();
         if (!waiting) {
             speakAfter(NO_LEADER_RETRY_MS);
             return;
@@ -192,7 +193,7 @@ public final class ControllerSession {
         PeerConnection connection = peers.to(leader.nodeId(), Purpose.HEARTBEAT);
         if (watched.add(leader.nodeId()))
             connection.onClosed(reason -> lane.execute(() -> onClosed(leader.nodeId(), reason)));
-        long sentMs = lane.nowMs();
+        long sentMs = nowMs();
         var _ = connection
                 .send(request(), (int) Math.max(1, node.sessionTimeoutMs() / 2))
                 .whenComplete((answer, failure) -> lane.execute(() -> onAnswer(mine, sentMs, answer, failure)));
@@ -313,51 +314,41 @@ public final class ControllerSession {
 
     private void watch() {
         if (stopped) return;
-        Leader present = log.leader();
-        long passedMs = lane.nowMs() - lastWatchMs;
-        lastWatchMs += passedMs;
-        if (passedMs > isolatedAfterMs() && present.nodeId() == node.nodeId()) makeWay(present, passedMs);
         if (!log.leader().equals(lastLeader) && log.leader().known()) speak();
         sendClientsAwayIfIsolated();
-        if (leaving && lane.nowMs() - Math.max(lastHeardMs, leavingSinceMs) > LEAVE_ALONE_MS)
-            mayShutDown.complete(null);
+        if (leaving && nowMs() - Math.max(lastHeardMs, leavingSinceMs) > LEAVE_ALONE_MS) mayShutDown.complete(null);
         lane.after(untilNextWatchMs(), this::watch);
     }
 
-    /// The others do not wait so long before they elect another controller, and other leaders of partitions. This
-    /// node is the last to hear of it: whoever it served until then would read what is no longer the end of a log.
-    private void makeWay(Leader present, long stoodStillMs) {
-        LOG.atWarn()
-                .addKeyValue("ms", stoodStillMs)
-                .log("this node stood still as the controller: it makes way for another, and clients are sent away");
-        outdated = present;
-        outdatedUntilMs = lane.nowMs() + node.sessionTimeoutMs();
-        log.resign(present.epoch());
-        tell(false);
-        speak();
-    }
-
-    /// Often enough to tell a standstill from the pause between two looks.
     private long untilNextWatchMs() {
         long longestMs = Math.clamp(isolatedAfterMs() / 2, 1, WATCH_MS);
-        long untilIsolatedMs = lastHeardMs + isolatedAfterMs() + 1 - lane.nowMs();
+        long untilIsolatedMs = lastHeardMs + isolatedAfterMs() + 1 - nowMs();
         return untilIsolatedMs > 0 ? Math.min(longestMs, untilIsolatedMs) : longestMs;
     }
 
     private void sendClientsAwayIfIsolated() {
-        if (!isolated()) return;
+        if (stopped || !isolated()) return;
         if (told) LOG.atWarn().log("no answer of the controller for most of a session: clients are sent away");
         tell(false);
     }
 
     /// This node was the controller, and heard of itself all the time; the others have not heard of it for as long as
-    /// they wait before they elect another, which counts this node out that much sooner.
+    /// they wait before they elect another, which fences this node that much sooner.
     private boolean isDeposed(Leader now) {
         return !leaving && lastLeader != null && lastLeader.nodeId() == node.nodeId() && now.nodeId() != node.nodeId();
     }
 
+    /// Enough for one heartbeat to the next controller: an election alone closes no client's connection.
+    private long deposedGraceMs() {
+        return node.sessionTimeoutMs() - isolatedAfterMs();
+    }
+
+    private long nowMs() {
+        return clock.at(lane.nowMs());
+    }
+
     private boolean isolated() {
-        return lane.nowMs() - lastHeardMs > isolatedAfterMs() && log.leader().nodeId() != node.nodeId();
+        return nowMs() - lastHeardMs > isolatedAfterMs() && log.leader().nodeId() != node.nodeId();
     }
 
     private long isolatedAfterMs() {

@@ -25,6 +25,7 @@ import java.lang.management.MemoryMXBean;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /// All metrics of a node. The meters are counted into from anywhere; the Prometheus library and the JVM's metrics are
@@ -64,6 +65,7 @@ public final class NodeMetrics {
     private final CertificateMeters certificates = new CertificateMeters();
     private final LedPartitions led = new LedPartitions();
     private final RaftChannelMeters raftChannel = new RaftChannelMeters();
+    private volatile IntSupplier timeoutFactor = () -> 1;
 
     public NodeMetrics(MetricsSource source) {
         this.source = source;
@@ -92,6 +94,11 @@ public final class NodeMetrics {
 
     public SentinelMeter sentinel() {
         return sentinel;
+    }
+
+    /// Where the factor by which the session timeout is extended is read.
+    public void timeoutFactor(IntSupplier current) {
+        timeoutFactor = current;
     }
 
     public LimitMeter limits() {
@@ -171,6 +178,10 @@ public final class NodeMetrics {
         replication.collect(families);
         transactions.collect(families);
         sentinel.collect(families);
+        families.gauge(
+                "chronik_overload_timeout_factor",
+                "Factor by which the session timeout is extended because the machine is overloaded; 1 if it is not.",
+                timeoutFactor.getAsInt());
         logins.collect(families);
         limits.collect(families);
         certificates.collect(families, Instant.now());

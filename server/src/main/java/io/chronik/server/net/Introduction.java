@@ -32,6 +32,10 @@ final class Introduction implements Strangers.Stranger {
         shared.strangers().add(this);
     }
 
+    void extend(long byNs) {
+        endNs += byNs;
+    }
+
     long leftMs() {
         return Math.max(1, NANOSECONDS.toMillis(endNs - System.nanoTime()));
     }

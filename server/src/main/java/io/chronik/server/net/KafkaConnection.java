@@ -498,8 +498,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
                 .addKeyValue("peer", client.peer().getHostAddress());
     }
 
-    /// Time limits may be as long as Long.MAX_VALUE: never.
-    void checkDeadlines(long nowNs) {
+    /// Time limits may be as long as Long.MAX_VALUE: never. The last `pausedNs` do not count against the peer, because
+    /// the event loop did not run.
+    void checkDeadlines(long nowNs, long pausedNs) {
+        introduction.extend(pausedNs);
+        if (frameStartNs != 0) frameStartNs += Math.min(pausedNs, nowNs - frameStartNs);
         if (introduction.isLate(nowNs)) reject("neither a login nor a request in time");
         else if (frameStartNs != 0 && nowNs - frameStartNs > MILLISECONDS.toNanos(settings.frameMs()))
             reject("frame took too long");

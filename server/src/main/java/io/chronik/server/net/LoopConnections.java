@@ -20,6 +20,7 @@ final class LoopConnections {
 
     private final List<KafkaConnection> touched = new ArrayList<>();
     private boolean sweeping;
+    private long sweepDueNs;
 
     LoopConnections(EventLoop loop, NetSettings settings) {
         this.loop = loop;
@@ -73,12 +74,14 @@ final class LoopConnections {
     }
 
     private void scheduleSweep() {
+        sweepDueNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(sweepMs);
         var _ = loop.schedule(this::sweep, sweepMs, TimeUnit.MILLISECONDS);
     }
 
     private void sweep() {
         long nowNs = System.nanoTime();
-        for (KafkaConnection connection : open()) connection.checkDeadlines(nowNs);
+        long pausedNs = Math.max(0, nowNs - sweepDueNs);
+        for (KafkaConnection connection : open()) connection.checkDeadlines(nowNs, pausedNs);
         sweeping = !open.isEmpty();
         if (sweeping) scheduleSweep();
     }

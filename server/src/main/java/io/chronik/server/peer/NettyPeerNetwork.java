@@ -1,6 +1,8 @@
 package io.chronik.server.peer;
 
 import io.chronik.server.config.HostPort;
+import io.chronik.server.liveness.SilenceClock;
+import io.chronik.server.net.Dialer;
 import io.chronik.server.net.EventLoops;
 import io.chronik.server.net.OutgoingTls;
 import java.util.EnumSet;
@@ -14,6 +16,10 @@ import java.util.function.Supplier;
 public final class NettyPeerNetwork implements PeerNetwork {
     /// As many requests as clients have.
     private static final Set<Purpose> OF_DATA = EnumSet.of(Purpose.REPLICA, Purpose.TRANSACTIONS, Purpose.MARKERS);
+
+    /// Their timeouts only detect a silent peer. Those of the others are deadlines that a caller or a peer relies on.
+    private static final Set<Purpose> DETECTING_SILENCE =
+            EnumSet.of(Purpose.RAFT, Purpose.HEARTBEAT, Purpose.REPLICA, Purpose.PROBE);
 
     private sealed interface Key {
         record Node(int nodeId, Purpose purpose) implements Key {}
@@ -29,11 +35,12 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private final Supplier<Optional<String>> clusterId;
     private final ConcurrentHashMap<Key, PeerLink> links = new ConcurrentHashMap<>();
     private final OutgoingTls tls;
+    private final SilenceClock clock;
     private volatile boolean closed;
 
     /// Raft's and the controller's connections are on `loops`, the replicas' on `dataLoops`: records must not delay
     /// heartbeats. Both stay the caller's to close, after this. `resolver` looks up host names and may block.
-    /// `clusterId` is empty until the cluster is known.
+    /// `clusterId` is empty until the cluster is known. `clock` measures how long a peer is silent.
     public NettyPeerNetwork(
             int self,
             EventLoops loops,
@@ -41,8 +48,10 @@ public final class NettyPeerNetwork implements PeerNetwork {
             Executor resolver,
             PeerAddresses addresses,
             Supplier<Optional<String>> clusterId,
-            OutgoingTls tls) {
+            OutgoingTls tls,
+            SilenceClock clock) {
         this.tls = tls;
+        this.clock = clock;
         this.self = self;
         this.loops = loops;
         this.dataLoops = dataLoops;
@@ -70,8 +79,12 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private PeerLink newLink(Purpose purpose, Supplier<Optional<HostPort>> address, int nodeId) {
         EventLoops on = OF_DATA.contains(purpose) ? dataLoops : loops;
         String clientId = "chronik-node-" + self;
-        return new PeerLink(
-                on.dialer(resolver, tls), address, () -> new PeerIdentity(clientId, clusterId.get(), nodeId));
+        Dialer dialer = on.dialer(resolver, tls);
+        PeerLink.Timeouts timeouts = new PeerLink.Timeouts(
+                clock.on(dialer),
+                DETECTING_SILENCE.contains(purpose) ? clock.on(dialer) : dialer,
+                purpose == Purpose.HEARTBEAT);
+        return new PeerLink(dialer, timeouts, address, () -> new PeerIdentity(clientId, clusterId.get(), nodeId));
     }
 
     /// All connections are replaced by new ones, without a request that fails.

@@ -9,8 +9,8 @@ import org.apache.kafka.common.requests.AbstractResponse;
 public interface PeerConnection {
     /// Sends a request in the highest version that both sides know; answered in request order, on the event loop.
     /// Fails with a Kafka exception: `DisconnectException`, `UnsupportedVersionException`, or `TimeoutException`;
-    /// after that the connection is closed, because a late answer would be taken for the next one. What has failed
-    /// may still have been done by the peer.
+    /// after that the connection is replaced, because a late answer would be taken for the next one. What has
+    /// failed may still have been done by the peer.
     CompletionStage<PeerAnswer> send(AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs);
 
     /// Told once for each connection that ends or could not be made, before its requests fail; on its event loop.

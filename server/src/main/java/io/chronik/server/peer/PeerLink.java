@@ -1,5 +1,6 @@
 package io.chronik.server.peer;
 
+import io.chronik.base.Lane;
 import io.chronik.log.SystemError;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.net.Dialer;
@@ -51,7 +52,14 @@ final class PeerLink implements PeerConnection {
     /// Answers with fields that are not copied out of the frame when it is parsed.
     private static final Set<ApiKeys> POINTING_INTO_FRAME = Set.of(ApiKeys.FETCH, ApiKeys.FETCH_SNAPSHOT);
 
+    /// Which timers end the wait for a new connection and for a response; both run on the dialer's lane.
+    ///
+    /// @param keepsConnection whether a connection that timed out stays open, unused, until another one has brought
+    ///     a response. The controller takes a closed heartbeat connection for the end of this process
+    record Timeouts(Lane ofOpening, Lane ofRequests, boolean keepsConnection) {}
+
     private final Dialer dialer;
+    private final Timeouts timeouts;
     private final Supplier<Optional<HostPort>> address;
     private final Supplier<PeerIdentity> identity;
     private final List<Consumer<Reason>> listeners = new CopyOnWriteArrayList<>();
@@ -59,14 +67,17 @@ final class PeerLink implements PeerConnection {
     private @Nullable Session session;
     /// Has been replaced, and asks for nothing.
     private @Nullable Session retired;
+    /// Has timed out; see [Timeouts#keepsConnection].
+    private @Nullable Wire abandoned;
     private int lastCorrelationId;
     private long backoffMs;
     private long retryAtMs = Long.MIN_VALUE;
     private boolean retryScheduled;
     private boolean closed;
 
-    PeerLink(Dialer dialer, Supplier<Optional<HostPort>> address, Supplier<PeerIdentity> identity) {
+    PeerLink(Dialer dialer, Timeouts timeouts, Supplier<Optional<HostPort>> address, Supplier<PeerIdentity> identity) {
         this.dialer = dialer;
+        this.timeouts = timeouts;
         this.address = address;
         this.identity = identity;
     }
@@ -97,6 +108,7 @@ final class PeerLink implements PeerConnection {
     void close() {
         dialer.execute(() -> {
             closed = true;
+            closeAbandoned();
             if (retired != null) retired.end(Reason.CLOSED_HERE);
             if (session != null) session.end(Reason.CLOSED_HERE);
             failWaiting("this node closes its connections");
@@ -108,7 +120,7 @@ final class PeerLink implements PeerConnection {
             request.fail(new DisconnectException(closed ? "closed" : "too many requests wait for this node"));
             return;
         }
-        request.startTimer(dialer.after(timeoutMs, () -> onTimeout(request, timeoutMs)));
+        request.startTimer(timeouts.ofRequests().after(timeoutMs, () -> onTimeout(request, timeoutMs)));
         waiting.add(request);
         advance();
     }
@@ -157,6 +169,11 @@ final class PeerLink implements PeerConnection {
         advance();
     }
 
+    private void closeAbandoned() {
+        if (abandoned != null) abandoned.close();
+        abandoned = null;
+    }
+
     private void failWaiting(String why) {
         List<PeerRequest> failed = List.copyOf(waiting);
         waiting.clear();
@@ -183,7 +200,7 @@ final class PeerLink implements PeerConnection {
                 return;
             }
             wire = dialer.open(known.get(), MAX_FRAME_BYTES, this);
-            dialer.after(OPEN_TIMEOUT_MS, () -> {
+            timeouts.ofOpening().after(OPEN_TIMEOUT_MS, () -> {
                 if (versions == null) end(opened ? Reason.TIMED_OUT : Reason.UNREACHABLE);
             });
         }
@@ -250,6 +267,7 @@ final class PeerLink implements PeerConnection {
             boolean holds = POINTING_INTO_FRAME.contains(body.apiKey());
             if (!holds) release.run();
             request.succeed(body, holds ? release : () -> {});
+            closeAbandoned();
             if (retired != null) retired.end(Reason.CLOSED_HERE);
             sendWaiting();
             retireIfIdle();
@@ -318,7 +336,13 @@ final class PeerLink implements PeerConnection {
         void end(Reason reason) {
             if (ended) return;
             ended = true;
-            if (wire != null) wire.close();
+            if (reason == Reason.TIMED_OUT && timeouts.keepsConnection() && versions != null) {
+                // The peer has greeted on this one, so it has read what the one before carried.
+                closeAbandoned();
+                abandoned = wire;
+            } else if (wire != null) {
+                wire.close();
+            }
             onEnded(this, reason);
         }
     }

@@ -35,9 +35,6 @@ public interface MetadataLog {
     /// A Raft request of a peer, at `version` of its API; the answer is of the same.
     CompletionStage<ApiMessage> handle(String listener, short version, ApiMessage request);
 
-    /// Gives up leadership of `epoch`, for a controlled shutdown. Nothing when this node does not lead there.
-    void resign(int epoch);
-
     /// A hint that `leader`'s process is gone: its port refuses.
     void onLeaderGone(Leader leader);
 

@@ -24,7 +24,6 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.BatchReader;
@@ -71,6 +70,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final ListenerName listener;
     private final long recoveredIndex;
     private final RaftTransport transport;
+    private final RaftTime time;
     private final AppliedImage image;
     private final Consumer<Throwable> onFatal;
     private final KafkaScheduler background;
@@ -99,13 +99,14 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
             NodeIdentity identity,
             MetadataDirectory directory,
             RaftSettings settings,
-            RaftTransport transport,
+            RaftPeers peers,
             Lane timers,
             AppliedImage image,
             Consumer<Throwable> onFatal) {
         this.identity = identity;
         this.directory = directory;
-        this.transport = transport;
+        this.transport = peers.transport();
+        this.time = new RaftTime(peers.clock(), timers::nowMs);
         this.listener = ListenerName.normalised(settings.listener());
         this.image = image;
         this.onFatal = onFatal;
@@ -113,7 +114,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         this.background.startup();
         this.log = RaftLogs.open(disk, directory, settings.sizes());
         this.recoveredIndex = log.endOffset().offset() - 1;
-        this.metrics = new Metrics();
+        this.metrics = new Metrics(time);
         this.client = ChronikRaftClients.create(
                 new ChronikRaftClients.Self(
                         identity.nodeId(),
@@ -127,7 +128,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                         guard,
                         log,
                         new BatchMemoryPool(RETAINED_BUFFERS, KafkaRaftClient.MAX_BATCH_SIZE_BYTES),
-                        Time.SYSTEM,
+                        time,
                         new LaneExpiration(timers),
                         new Random()),
                 settings.times().fetchWait(),
@@ -185,14 +186,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                         correlationIds.incrementAndGet(),
                         version,
                         request,
-                        Time.SYSTEM.milliseconds()))
-                .thenApply(answer -> RaftRecords.inMemory(answer.data()));
-    }
-
-    @Override
-    public void resign(int epoch) {
-        LeaderAndEpoch present = client.leaderAndEpoch();
-        if (present.epoch() == epoch && present.isLeader(identity.nodeId())) client.resign(epoch);
+                        time.milliseconds()))
+                .thenApply(answer -> time.withWallClock(RaftRecords.inMemory(answer.data())));
     }
 
     /// The last index found on the disk; -1: none.
@@ -210,7 +205,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         if (gone.nodeId() == identity.nodeId() || !ChronikRaftClients.isVoter(client)) return;
         List<Integer> voters =
                 image.current().nodes().keySet().stream().filter(this::isVoter).toList();
-        List<Integer> candidates = succession.next(gone, identity.nodeId(), voters, Time.SYSTEM.milliseconds());
+        List<Integer> candidates = succession.next(gone, identity.nodeId(), voters, time.milliseconds());
         if (candidates.isEmpty()) return;
         // Without a majority this comes again with each attempt to reach the leader.
         var line = gone.equals(lastGone) ? LOG.atDebug() : LOG.atInfo();
@@ -245,6 +240,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     public void close() {
         disk.close();
         if (thread.isAlive()) {
+            time.runInRealTime();
             client.shutdown(SHUTDOWN_TIMEOUT_MS);
             join();
         }

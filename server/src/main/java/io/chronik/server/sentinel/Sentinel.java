@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 ///
 ///     sentinel                      node
 ///     ?                     -->           a question; the next one after the answer and a pause
-///                           <--     !     the answer
+///                           <--     1     the answer, a digit: by which factor the node's timeouts are extended
 ///     watching              -->           after the first answer: it may do what it is for
 ///     forbidden REASON      -->           it may not, and ends
 ///     silent MS ENDED       -->           the node answers again, after so long; so many connections were ended
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 /// The end of its input is the end of the node, and so its own.
 final class Sentinel {
     static final String QUESTION = "?";
-    static final char ANSWER = '!';
+
     static final String WATCHING = "watching";
     static final String FORBIDDEN = "forbidden ";
     static final String SILENT = "silent ";
@@ -77,7 +77,9 @@ final class Sentinel {
             boolean[] readable = calls.awaitReadable(awaited(), waitMs());
             silence.pass(nowMs());
             if (readable[0]) {
-                if (in.read() < 0) return;
+                int answer = in.read();
+                if (answer < 0) return;
+                silence.extendBy(answer - '0');
                 onAnswer();
                 if (!watching && !mayWatch()) return;
             } else if (watching && silence.isTooLong()) {

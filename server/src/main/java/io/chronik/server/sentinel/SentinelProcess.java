@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ public final class SentinelProcess implements AutoCloseable {
     private static final long END_MS = 1_000;
 
     private final long limitMs;
+    private final IntSupplier factor;
     private final List<Integer> ports;
     private final SentinelMeter meter;
     private final Restarts restarts = new Restarts();
@@ -35,9 +37,11 @@ public final class SentinelProcess implements AutoCloseable {
     private @Nullable Thread thread;
     private @Nullable Process process;
 
-    /// `limitMs` is how long the process may stand still; `ports` are those of its clients.
-    public SentinelProcess(long limitMs, Collection<Integer> ports, SentinelMeter meter) {
+    /// The process may stall for `limitMs` times the last `factor` (1 to 9) that it reported. `ports` are those of its
+    /// clients.
+    public SentinelProcess(long limitMs, IntSupplier factor, Collection<Integer> ports, SentinelMeter meter) {
         this.limitMs = limitMs;
+        this.factor = factor;
         this.ports = List.copyOf(ports);
         this.meter = meter;
     }
@@ -112,7 +116,7 @@ public final class SentinelProcess implements AutoCloseable {
                 if (line.equals(Sentinel.QUESTION)) {
                     listening.await();
                     // At most one is on its way: this does not wait for the sentinel to read.
-                    answers.write(Sentinel.ANSWER);
+                    answers.write('0' + factor.getAsInt());
                     answers.flush();
                 } else if (line.equals(Sentinel.WATCHING)) {
                     onWatching(started.pid());

@@ -8,6 +8,7 @@ final class Silence {
     private final long longestStepMs;
     private long seenMs;
     private long silentMs;
+    private int factor = 1;
 
     /// The node counts as silent from `limitMs` on. Of the time between two calls of [#pass], at most `longestStepMs`
     /// counts.
@@ -28,8 +29,13 @@ final class Silence {
         seenMs = nowMs;
     }
 
+    /// The node's machine is so slow that the other nodes wait `newFactor` times as long for it.
+    void extendBy(int newFactor) {
+        factor = Math.max(1, newFactor);
+    }
+
     boolean isTooLong() {
-        return silentMs >= limitMs;
+        return leftMs() == 0;
     }
 
     long silentMs() {
@@ -38,6 +44,6 @@ final class Silence {
 
     /// Until it is too long, when nothing is heard; 0 when it is.
     long leftMs() {
-        return Math.max(0, limitMs - silentMs);
+        return Math.max(0, factor * limitMs - silentMs);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.config.HostPort;
+import io.chronik.server.liveness.SilenceClock;
 import io.chronik.server.net.EventLoops;
 import io.chronik.server.net.ListenerSecurity;
 import io.chronik.server.net.NetListener;
@@ -53,7 +54,14 @@ class InternalListenerTest {
     private final EventLoops loops = EventLoops.start(2);
     private final List<Network> servers = new ArrayList<>();
     private final NettyPeerNetwork peers = new NettyPeerNetwork(
-            1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, OutgoingTls.NONE);
+            1,
+            loops,
+            loops,
+            Runnable::run,
+            _ -> Optional.empty(),
+            Optional::empty,
+            OutgoingTls.NONE,
+            SilenceClock.realTime());
 
     @AfterEach
     void close() {

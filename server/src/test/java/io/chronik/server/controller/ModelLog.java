@@ -111,11 +111,6 @@ final class ModelLog implements MetadataLog {
     }
 
     @Override
-    public void resign(int epoch) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public void onLeaderGone(Leader gone) {
         throw new UnsupportedOperationException();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.NodeImage;
 import io.chronik.server.lane.VirtualTime;
+import io.chronik.server.liveness.LoadMonitor;
 import io.chronik.server.peer.PeerConnection.Reason;
 import io.chronik.server.peer.PeerNetwork.Purpose;
 import io.chronik.server.peer.ScriptedPeers;
@@ -24,8 +25,6 @@ import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
 import org.apache.kafka.common.requests.BrokerRegistrationRequest;
 import org.apache.kafka.common.requests.BrokerRegistrationResponse;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ControllerSessionTest {
     private static final SessionSettings NODE = settings(2_000);
@@ -36,6 +35,8 @@ class ControllerSessionTest {
     private final ScriptedLog log = new ScriptedLog();
     private final List<String> told = new ArrayList<>();
     private final List<Throwable> fatal = new ArrayList<>();
+    private double runnablePerCpu;
+    private final LoadMonitor load = new LoadMonitor(lane, () -> runnablePerCpu, 2_000);
     private final ControllerSession session = session(NODE);
 
     private static SessionSettings settings(int sessionTimeoutMs) {
@@ -65,7 +66,7 @@ class ControllerSessionTest {
                 told.add(serving ? "serving" : "not serving");
             }
         };
-        return new ControllerSession(node, lane, peers, log, events, fatal::add);
+        return new ControllerSession(node, lane, load.loadAware(), peers, log, events, fatal::add);
     }
 
     private Peer controller(int node) {
@@ -96,6 +97,7 @@ class ControllerSessionTest {
 
     /// Registered at node 2 with epoch 57, and serving.
     private CompletableFuture<Void> serving() {
+        load.start();
         log.lead(2);
         log.applyUpTo(60);
         CompletableFuture<Void> serving = session.start();
@@ -108,14 +110,17 @@ class ControllerSessionTest {
         return serving;
     }
 
-    private void standStillAsTheController() {
+    private void servingAsTheController() {
         var _ = serving();
         log.lead(1);
-        time.advance(500);
+        session.onLeader();
+        time.settle();
         beat(controller(1).next(), false);
-        lane.hold();
-        time.advance(3_000);
-        lane.goOn();
+    }
+
+    private void pause(long ms) {
+        time.pause(ms);
+        time.settle();
     }
 
     @Test
@@ -203,21 +208,35 @@ class ControllerSessionTest {
     }
 
     @Test
-    void aDeposedControllerSendsItsClientsAwayAtOnce() {
+    void aDeposedControllerThatNobodyAnswersSendsItsClientsAwaySoon() {
         // Given
-        var _ = serving();
-        log.lead(1);
-        session.onLeader();
-        time.settle();
-        beat(controller(1).next(), false);
+        servingAsTheController();
+
         // When
         log.lead(3);
         session.onLeader();
-        time.settle();
+        time.advance(401);
+
         // Then
         assertThat(told).endsWith("serving", "not serving");
         beat(controller(3).next(), false);
         assertThat(told).endsWith("not serving", "serving");
+    }
+
+    @Test
+    void aDeposedControllerThatTheNextOneAnswersKeepsItsClients() {
+        // Given
+        servingAsTheController();
+
+        // When
+        log.lead(3);
+        session.onLeader();
+        time.advance(100);
+        beat(controller(3).next(), false);
+        time.advance(1_000);
+
+        // Then
+        assertThat(told).doesNotContain("not serving");
     }
 
     @Test
@@ -297,54 +316,67 @@ class ControllerSessionTest {
         log.lead(1);
         time.advance(10_000);
         assertThat(told).doesNotContain("not serving");
-        assertThat(log.resigned).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {100, 300, 2_000, 30_000})
-    void aControllerWithAnySessionTimeOutStays(int sessionTimeoutMs) {
-        // Given
-        ControllerSession other = session(settings(sessionTimeoutMs));
-        log.lead(1);
-
-        // When
-        var _ = other.start();
-        time.advance(20L * sessionTimeoutMs);
-
-        // Then
-        assertThat(log.resigned).isEmpty();
     }
 
     @Test
-    void aControllerThatStoodStillMakesWay() {
+    void aControllerThatWasPausedKeepsItsClients() {
+        // Given
+        servingAsTheController();
+
         // When
-        standStillAsTheController();
+        pause(30_000);
+        time.advance(3_000);
 
         // Then
-        assertThat(told).endsWith("not serving");
-        assertThat(log.resigned).containsExactly(log.leader().epoch());
-        // Even if it does not know yet that it leads no more
-        time.advance(1_000);
-        assertThat(controller(1).asked).isEmpty();
-        assertThat(told).endsWith("not serving");
-        // Until another controller counts on it
+        assertThat(told).doesNotContain("not serving");
+    }
+
+    @Test
+    void aControllerThatWasReplacedAndFencedDuringItsPauseSendsItsClientsAway() {
+        // Given
+        servingAsTheController();
+
+        // When
+        pause(30_000);
         log.lead(3);
-        time.advance(ControllerSession.WATCH_MS);
-        beat(controller(3).next(), false);
-        assertThat(told).endsWith("serving");
+        session.onLeader();
+        beat(controller(3).next(), true);
+
+        // Then
+        assertThat(told).endsWith("not serving");
     }
 
     @Test
-    void aControllerThatNobodyReplacesGoesOn() {
+    void itsOwnPauseIsNotSilenceOfTheController() {
         // Given
-        standStillAsTheController();
+        var _ = serving();
 
         // When
-        time.advance(2_100);
+        pause(30_000);
+        time.advance(100);
+        beat(controller(2).next(), false);
 
         // Then
-        beat(controller(1).next(), false);
-        assertThat(told).endsWith("serving");
+        assertThat(told).doesNotContain("not serving");
+    }
+
+    @Test
+    void onAnOverloadedMachineItWaitsLongerAndBeatsAsOften() {
+        // Given
+        runnablePerCpu = 20;
+        var _ = serving();
+        for (int i = 0; i < 8; i++) {
+            time.advance(250);
+            beat(controller(2).next(), false);
+        }
+
+        // When
+        time.advance(12_000);
+
+        // Then
+        assertThat(told).doesNotContain("not serving");
+        time.advance(2_000);
+        assertThat(told).endsWith("not serving");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.Guard;
 import io.chronik.server.config.HostPort;
+import io.chronik.server.liveness.SilenceClock;
 import io.chronik.server.net.Encryption;
 import io.chronik.server.net.Encryption.Mode;
 import io.chronik.server.net.EventLoops;
@@ -47,8 +48,8 @@ class EncryptedPeersTest {
     private final Network server = new Network(loops, NetSettings.defaults(), NetListener.NONE);
     private final NodesTls here = new NodesTls();
     private final NodesTls there = new NodesTls();
-    private final NettyPeerNetwork peers =
-            new NettyPeerNetwork(1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, here);
+    private final NettyPeerNetwork peers = new NettyPeerNetwork(
+            1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, here, SilenceClock.realTime());
     private final BlockingQueue<SecurityProtocol> protocols = new LinkedBlockingQueue<>();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik.server.net");

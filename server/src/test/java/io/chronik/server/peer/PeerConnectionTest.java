@@ -36,11 +36,16 @@ class PeerConnectionTest {
     private final ScriptedDialer dialer = new ScriptedDialer(time.lane());
     private final List<Reason> reasons = new ArrayList<>();
     private Optional<HostPort> address = Optional.of(ADDRESS);
-    private final PeerLink link =
-            new PeerLink(dialer, () -> address, () -> new PeerIdentity("chronik-node-1", Optional.of("cluster"), 2));
+    private PeerLink link = link(false);
 
-    PeerConnectionTest() {
-        link.onClosed(reasons::add);
+    private PeerLink link(boolean keepsConnection) {
+        PeerLink made = new PeerLink(
+                dialer,
+                new PeerLink.Timeouts(dialer, dialer, keepsConnection),
+                () -> address,
+                () -> new PeerIdentity("chronik-node-1", Optional.of("cluster"), 2));
+        made.onClosed(reasons::add);
+        return made;
     }
 
     private CompletableFuture<PeerAnswer> ask(int timeoutMs) {
@@ -250,5 +255,27 @@ class PeerConnectionTest {
         assertThat(asked).isCompletedExceptionally();
         assertThatThrownBy(asked::join).hasCauseInstanceOf(DisconnectException.class);
         assertThat(wire().closed).isTrue();
+    }
+
+    @Test
+    void aHeartbeatConnectionThatTimedOutStaysOpenUntilAnotherHasBroughtAResponse() {
+        // Given
+        link = link(true);
+        CompletableFuture<PeerAnswer> late = ask(1_000);
+        ScriptedWire first = wire();
+        first.acceptWith(SERVED);
+
+        // When
+        time.advance(1_000);
+        var _ = ask(1_000);
+        time.advance(PeerLink.MIN_BACKOFF_MS);
+        wire().acceptWith(SERVED);
+
+        // Then
+        assertThat(late).isCompletedExceptionally();
+        assertThat(first.closed).isFalse();
+        wire().answerNext(named("next"));
+        assertThat(first.closed).isTrue();
+        assertThat(wire().closed).isFalse();
     }
 }

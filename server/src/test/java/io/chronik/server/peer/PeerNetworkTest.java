@@ -7,6 +7,7 @@ import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.Guard;
 import io.chronik.server.config.HostPort;
+import io.chronik.server.liveness.SilenceClock;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.EventLoops;
 import io.chronik.server.net.KafkaListener;
@@ -53,7 +54,8 @@ class PeerNetworkTest {
             Runnable::run,
             node -> Optional.ofNullable(addresses.get(node)),
             () -> Optional.of("cluster"),
-            OutgoingTls.NONE);
+            OutgoingTls.NONE,
+            SilenceClock.realTime());
 
     @AfterEach
     void close() {

@@ -9,6 +9,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.NodeImage;
 import io.chronik.server.config.HostPort;
+import io.chronik.server.liveness.SilenceClock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -219,7 +220,14 @@ final class RaftCluster implements AutoCloseable {
                     .orElseGet(() -> id == FOUNDER
                             ? directory.found(id, CLUSTER_ID, settings, firstVoters)
                             : directory.join(id, CLUSTER_ID));
-            this.host = new RaftHost(identity, directory, settings, channel, lane, image, fatal::set);
+            this.host = new RaftHost(
+                    identity,
+                    directory,
+                    settings,
+                    new RaftPeers(channel, SilenceClock.realTime()),
+                    lane,
+                    image,
+                    fatal::set);
             host.start(this);
         }
 

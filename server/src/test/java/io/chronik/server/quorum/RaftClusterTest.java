@@ -219,24 +219,6 @@ class RaftClusterTest {
     }
 
     @Test
-    void aLeaderResignsInFavourOfAnother() {
-        try (RaftCluster cluster = RaftCluster.of(root, 3)) {
-            // Given
-            Member leader = cluster.leader();
-            int epoch = leader.epoch();
-
-            // When
-            leader.host.resign(epoch - 1);
-            assertThat(leader.leads()).isTrue();
-            leader.host.resign(epoch);
-
-            // Then
-            await().atMost(SOON).until(() -> cluster.leader().epoch() > epoch);
-            cluster.awaitEqualDigests();
-        }
-    }
-
-    @Test
     void anObserverFollowsAndDoesNotVote() {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             // When

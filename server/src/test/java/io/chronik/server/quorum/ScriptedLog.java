@@ -14,7 +14,7 @@ public final class ScriptedLog implements MetadataLog {
     private record Waiting(long index, CompletableFuture<Void> applied) {}
 
     final List<Leader> gone = new ArrayList<>();
-    public final List<Integer> resigned = new ArrayList<>();
+
     private final List<Waiting> waiting = new ArrayList<>();
     private Leader leader = new Leader(Leader.NONE, 0);
     private long applied = -1;
@@ -54,11 +54,6 @@ public final class ScriptedLog implements MetadataLog {
     @Override
     public CompletionStage<ApiMessage> handle(String listener, short version, ApiMessage request) {
         throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void resign(int epoch) {
-        resigned.add(epoch);
     }
 
     @Override

@@ -54,4 +54,19 @@ class SilenceTest {
     private void pass(long... timesMs) {
         for (long nowMs : timesMs) silence.pass(nowMs);
     }
+
+    @Test
+    void anOverloadedNodeMayBeSilentForLonger() {
+        // Given
+        Silence overloaded = new Silence(1_000, 5_000, 0);
+        overloaded.extendBy(3);
+
+        // When
+        overloaded.pass(2_999);
+
+        // Then
+        assertThat(overloaded.isTooLong()).isFalse();
+        overloaded.pass(3_000);
+        assertThat(overloaded.isTooLong()).isTrue();
+    }
 }

@@ -25,7 +25,7 @@ final class WatchedProcess {
         int clients = listen(selector);
         int others = listen(selector);
         System.out.println(clients + " " + others);
-        SentinelProcess sentinel = new SentinelProcess(LIMIT_MS, List.of(clients), new Teller());
+        SentinelProcess sentinel = new SentinelProcess(LIMIT_MS, () -> 1, List.of(clients), new Teller());
         sentinel.start();
         sentinel.onListening();
         while (true) {

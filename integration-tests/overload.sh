@@ -1,0 +1,21 @@
+#!/usr/bin/env bash
+# Three nodes under produce and consume load, beside busy processes that starve them. Run by hand, on a machine with two
+# cores that nobody else needs meanwhile. Maven must have built the project before (`mvn verify` or ./check).
+#
+#   integration-tests/overload.sh SECONDS [BUSY-PROCESSES]     40 busy processes unless told otherwise
+#
+# Prints how many connections the nodes closed and how many leaders changed, and exits with 0 if there were none.
+# More for the JVM: IT_OPTS="-Dit.keep=1" keeps the nodes' logs.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")"
+if ! [[ ${1:-} =~ ^[0-9]+$ && ${2:-40} =~ ^[0-9]+$ ]]; then
+  sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' "$0"
+  exit 2
+fi
+launchers=("$PWD"/../cli/target/chronik-*/chronik-*/bin/chronik)
+java=$("${launchers[0]}" --java-home)/bin/java
+# shellcheck disable=SC2086
+exec "$java" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
+  --sun-misc-unsafe-memory-access=allow "-Dit.chronik=${launchers[0]}" ${IT_OPTS:-} \
+  -cp "${OVERLOAD_CLASSPATH:-target/test-classes:$(cat target/test.classpath)}" \
+  io.chronik.it.cluster.OverloadCommand "$1" "${2:-40}"

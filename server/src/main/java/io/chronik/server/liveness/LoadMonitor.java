@@ -1,0 +1,71 @@
+package io.chronik.server.liveness;
+
+import io.chronik.base.Lane;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.DoubleSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Samples the machine's load and ticks the node's two [clocks][SilenceClock]. It runs on the lane that reads
+/// heartbeats and Raft messages, so a stall of that lane counts as a pause of this node, not as silence of others.
+///
+/// A node without peers never starts it.
+public final class LoadMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(LoadMonitor.class);
+    private static final long MAX_TICK_MS = 200;
+    private static final int TICKS_PER_SESSION = 10;
+
+    private final Lane lane;
+    private final DoubleSupplier runnablePerCpu;
+    private final long tickMs;
+    private final Slowdown slowdown = new Slowdown();
+    private final SilenceClock withoutPauses = SilenceClock.realTime();
+    private final SilenceClock loadAware = SilenceClock.realTime();
+    private final AtomicBoolean started = new AtomicBoolean();
+
+    public LoadMonitor(Lane lane, DoubleSupplier runnablePerCpu, long sessionTimeoutMs) {
+        this.lane = lane;
+        this.runnablePerCpu = runnablePerCpu;
+        this.tickMs = Math.clamp(sessionTimeoutMs / TICKS_PER_SESSION, 1, MAX_TICK_MS);
+    }
+
+    /// Idempotent; any thread.
+    public void start() {
+        if (started.compareAndSet(false, true)) lane.execute(() -> tick(lane.nowMs()));
+    }
+
+    /// Skips the pauses of this process, and otherwise keeps real time.
+    public SilenceClock withoutPauses() {
+        return withoutPauses;
+    }
+
+    /// Also runs slower while the machine is overloaded.
+    public SilenceClock loadAware() {
+        return loadAware;
+    }
+
+    /// The clock for a timeout: one that the operator has set is never extended.
+    public SilenceClock clock(boolean setByOperator) {
+        return setByOperator ? withoutPauses : loadAware;
+    }
+
+    private void tick(long dueMs) {
+        long nowMs = lane.nowMs();
+        double runnable = runnablePerCpu.getAsDouble();
+        int before = loadAware.factor();
+        int factor = slowdown.onSample(nowMs - dueMs, runnable);
+        long maxStepMs = tickMs + tickMs / 4;
+        withoutPauses.tick(nowMs, maxStepMs, 1);
+        loadAware.tick(nowMs, maxStepMs, factor);
+        if (before == 1 && factor > 1) {
+            LOG.atInfo()
+                    .addKeyValue("runnablePerCpu", runnable)
+                    .addKeyValue("timerLateMs", nowMs - dueMs)
+                    .log("the machine is overloaded: default failure-detection timeouts are extended");
+        } else if (before > 1 && factor == 1) {
+            LOG.atInfo().log("the machine is no longer overloaded: failure-detection timeouts are as configured");
+        }
+        long nextMs = lane.nowMs() + tickMs;
+        lane.after(tickMs, () -> tick(nextMs));
+    }
+}
