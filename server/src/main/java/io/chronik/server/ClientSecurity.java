@@ -19,14 +19,9 @@ record ClientSecurity(NodeSettings settings, Logins logins, NodeTls tls, ClientL
         Login login = switch (protocol) {
             case PLAINTEXT -> offered(listener);
             case SSL -> Login.NONE;
-            case SASL_PLAINTEXT -> login(listener, false);
-            case SASL_SSL -> login(listener, true);
+            case SASL_PLAINTEXT, SASL_SSL -> logins.of(tls.sasl().of(listener), true);
         };
         return new ListenerSecurity(protocol, tls.of(listener), limits.after(login), rates.of(listener.name()));
-    }
-
-    private Login login(Listener listener, boolean encrypted) {
-        return logins.of(SaslRules.of(settings, listener.name(), encrypted), true);
     }
 
     /// Where the cluster's settings bring TLS, a client without a certificate may log in. Until then there is nothing.
@@ -36,7 +31,7 @@ record ClientSecurity(NodeSettings settings, Logins logins, NodeTls tls, ClientL
             if (!tls.ofCluster().isOn()) return requests;
             Login login = made.get();
             if (login == null) {
-                made.compareAndSet(null, logins.of(SaslRules.of(settings, listener.name(), true), false));
+                made.compareAndSet(null, logins.of(SaslRules.offered(settings, listener.name()), false));
                 login = made.get();
             }
             return login == null ? requests : login.before(connection, requests);

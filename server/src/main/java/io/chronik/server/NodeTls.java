@@ -2,12 +2,16 @@ package io.chronik.server;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.metadata.config.Printable;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
+import io.chronik.server.config.SaslConfig;
+import io.chronik.server.config.SaslListeners;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.net.Encryption;
+import io.chronik.server.security.sasl.Logins;
 import io.chronik.server.security.tls.BadKeys;
 import io.chronik.server.security.tls.CertificateMeter;
 import io.chronik.server.security.tls.ClusterTls;
@@ -19,14 +23,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// A node's TLS: between nodes, as the cluster's settings say, on the HTTP port, and on each client listener.
-record NodeTls(NodesTls nodes, ClusterTls ofCluster, HttpTls http, Map<Listener, Encryption> clients) {
+/// A node's TLS: between nodes, as the cluster's settings say, on the HTTP port, and on each client listener. With it
+/// come the listeners' SASL configurations, which also name files with secrets.
+record NodeTls(
+        NodesTls nodes, ClusterTls ofCluster, HttpTls http, Map<Listener, Encryption> clients, SaslListeners sasl) {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
+
     /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
     /// listener
     /// with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's settings.
     /// Blocks on the disk.
     static NodeTls open(NodeConfig config, Strands strands, CertificateMeter meter) throws BadKeys {
+        SaslListeners sasl = sasl(config);
         KeyWatch watch = new KeyWatch(strands.lane("keys"), strands.workers(), meter);
         Listener internal = config.listeners().internal();
         NodesTls nodes = new NodesTls(config.settings(), internal.name());
@@ -41,12 +52,19 @@ record NodeTls(NodesTls nodes, ClusterTls ofCluster, HttpTls http, Map<Listener,
             clients.put(listener, client(config.settings(), listener, ofCluster, watch));
         ofCluster.alsoFor(keys -> meter.onCertificate("node", keys.ends()));
         ofCluster.restore();
-        return new NodeTls(nodes, ofCluster, http, Map.copyOf(clients));
+        return new NodeTls(nodes, ofCluster, http, Map.copyOf(clients), sasl);
     }
 
     /// Of one of the client listeners.
     Encryption of(Listener listener) {
         return requireNonNull(clients.get(listener));
+    }
+
+    private static SaslListeners sasl(NodeConfig config) throws BadKeys {
+        SaslListeners sasl = SaslListeners.read(config, System.getProperties());
+        for (SaslConfig each : sasl.configs().values()) Logins.checkFiles(each);
+        sasl.notices().forEach(notice -> LOG.atInfo().log(Printable.text(notice)));
+        return sasl;
     }
 
     private static Encryption client(NodeSettings settings, Listener listener, ClusterTls ofCluster, KeyWatch watch)

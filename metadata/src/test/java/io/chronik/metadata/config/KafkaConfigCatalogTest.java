@@ -86,7 +86,7 @@ class KafkaConfigCatalogTest {
 
     @Test
     void nodesCanNotBeGivenRefusedSettingsWhileTheyRun() {
-        assertThat(catalog.problem(ConfigResource.Type.BROKER, "sasl.jaas.config", "x"))
+        assertThat(catalog.problem(ConfigResource.Type.BROKER, "ssl.engine.factory.class", "x"))
                 .isPresent();
         assertThat(catalog.problem(ConfigResource.Type.BROKER, "log.retention.ms", "3"))
                 .isEmpty();

@@ -20,6 +20,8 @@ final class MeantForNodes {
         if (treatment == null) return isNamedLikeOne(name, catalog);
         // Producers call no compression so, nodes don't.
         if (name.equals("compression.type") && variable.value().strip().equals("none")) return false;
+        // A node's has a listener and a mechanism in its name.
+        if (name.equals("sasl.jaas.config")) return false;
         return treatment instanceof Treatment.Honoured || !ForeignSettings.isOfClients(name);
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 
 /// A setting for one listener, or for one mechanism on it: `listener.name.NAME.[MECHANISM.]BASE`.
 record OneListener(String listener, String mechanism, String base) {
@@ -21,9 +22,12 @@ record OneListener(String listener, String mechanism, String base) {
             "max.connections",
             "max.connection.creation.rate",
             "connection.failed.authentication.delay.ms");
-    /// What Kafka's files must name for signed tokens; it is what is done here anyway.
-    private static final String BEARER_HANDLER =
-            "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler";
+    /// Kafka's own callback handlers, which do what Chronik does anyway. The second is the first's name in Kafka 3.
+    private static final Set<String> KAFKAS_HANDLERS = Set.of(
+            "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
+            "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler",
+            "org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler",
+            "org.apache.kafka.common.security.scram.internals.ScramServerCallbackHandler");
 
     /// What is done with it: `Honoured` under [#keptName].
     record Verdict(Treatment treatment, Optional<String> problem) {
@@ -53,13 +57,16 @@ record OneListener(String listener, String mechanism, String base) {
     }
 
     Verdict verdict(KafkaConfigCatalog catalog, String value) {
-        if (base.equals("principal.builder.class")) return Verdict.refused("Chronik loads no plug-ins; remove it");
+        if (base.equals("principal.builder.class"))
+            return value.strip().equals(DefaultKafkaPrincipalBuilder.class.getName())
+                    ? Verdict.ignored("it names the default")
+                    : Verdict.refused("Chronik loads no plug-ins; remove it");
         if (base.equals("sasl.jaas.config"))
             return mechanism.isEmpty()
                     ? Verdict.refused("name the mechanism too, as in listener.name." + listener + ".plain." + base)
                     : Verdict.honoured(Optional.empty());
         if (base.equals("sasl.server.callback.handler.class"))
-            return value.strip().equals(BEARER_HANDLER)
+            return KAFKAS_HANDLERS.contains(value.strip())
                     ? Verdict.honoured(Optional.empty())
                     : Verdict.refused("Chronik loads no plug-ins; remove it");
         if (OF_LISTENERS.contains(base)
@@ -70,7 +77,7 @@ record OneListener(String listener, String mechanism, String base) {
                     .map(treatment ->
                             new Verdict(treatment, catalog.valueProblem(ConfigResource.Type.BROKER, base, value)))
                     .orElseGet(() -> Verdict.refused("there is no such setting; correct or remove it"));
-        if (base.startsWith("sasl.")) return Verdict.ignored("it has no effect on how clients log in here");
+        if (base.startsWith("sasl.")) return Verdict.ignored("it has no effect on how clients authenticate");
         return Verdict.ignored("it cannot be set for a single listener");
     }
 }

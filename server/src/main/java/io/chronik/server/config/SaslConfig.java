@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param mechanisms that clients may choose from, in the order they are told
 /// @param maxSessionMs by mechanism: how long a login counts (`connections.max.reauth.ms`); absent: for ever
-/// @param plainUsers names and passwords that the settings have for PLAIN
+/// @param plainUsers names and passwords that the JAAS configuration has for PLAIN
 /// @param maxMessageBytes longest frame before a client has logged in (`sasl.server.max.receive.size`)
 /// @param failureDelayMs how late failed logins are answered (`connection.failed.authentication.delay.ms`)
 /// @param bearer null unless OAUTHBEARER is one of the mechanisms
@@ -29,8 +29,10 @@ public record SaslConfig(
     /// Which tokens OAUTHBEARER takes. `issuer` null and `audience` empty: the operator has said that any will do.
     ///
     /// @param keys where the issuer's public keys are, a JSON Web Key Set: a file, or an address
+    /// @param keysTls the JAAS module's `ssl.*` options for an `https://` address; they may have passwords
     public record Bearer(
             URI keys,
+            Map<String, String> keysTls,
             @Nullable String issuer,
             List<String> audience,
             String subjectClaim,
@@ -40,7 +42,13 @@ public record SaslConfig(
             long retryMs,
             long maxRetryMs) {
         public Bearer {
+            keysTls = Map.copyOf(keysTls);
             audience = List.copyOf(audience);
+        }
+
+        @Override
+        public String toString() {
+            return "tokens signed by " + keys;
         }
     }
 

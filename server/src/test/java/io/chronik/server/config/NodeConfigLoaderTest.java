@@ -199,7 +199,7 @@ class NodeConfigLoaderTest {
         auto.create.topics.enable=yes           | must be true or false
         compression.type=brotli                 | must be one of uncompressed, zstd
         listeners=SSL://127.0.0.1:9094          | listener SSL needs a certificate; set ssl.keystore.location
-        ssl.enabled.protocols=SSLv3             | TLSv1.2, TLSv1.3
+        ssl.enabled.protocols=TLSv1.4           | TLSv1.2, TLSv1.3
         listeners=EXTERNAL://127.0.0.1:9092     | add EXTERNAL:PLAINTEXT to listener.security.protocol.map
         listeners=127.0.0.1:9092                | 127.0.0.1:9092 is not an address
         listeners=PLAINTEXT://0.0.0.0:9092      | use 127.0.0.1, SASL_SSL, or SSL with ssl.client.auth=required, or set chronik.insecure
@@ -214,7 +214,7 @@ class NodeConfigLoaderTest {
         ssl.principal.mapping.rules=CN          | write rules as RULE:
         chronik.security=required               | it belongs to the cluster
         ssl.engine.factory.class=x              | Chronik loads no plug-ins
-        sasl.jaas.config=x                      | write it for one listener and mechanism
+        listener.name.plaintext.sasl.jaas.config=x | name the mechanism too
         listener.name.internal.ssl.client.auth=x | must be one of required, requested, none
         security.inter.broker.protocol=SSL      | nodes talk over their internal listener
         process.roles=broker                    | write broker,controller or remove it

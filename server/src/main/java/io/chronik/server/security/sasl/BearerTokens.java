@@ -55,9 +55,14 @@ final class BearerTokens {
         String algorithm = Jwt.text(token.header(), "alg");
         if (!TokenKey.isAllowed(algorithm)) throw new Malformed("token without a signature by a private key");
         if (token.header().has("crit")) throw new Malformed("token with extensions that are not known here");
-        List<TokenKey> fitting = keys.of(algorithm, Jwt.text(token.header(), "kid"));
+        String keyId = Jwt.text(token.header(), "kid");
+        List<TokenKey> fitting = keys.of(algorithm, keyId);
         if (fitting.isEmpty()) throw new Malformed("token signed by an unknown key");
-        if (fitting.stream().noneMatch(key -> key.signed(token, algorithm)))
+        if (fitting.stream().anyMatch(key -> key.signed(token, algorithm))) return;
+        // Without key ids, a wrong signature is the only sign that the issuer has a new key.
+        boolean identified =
+                !keyId.isEmpty() && fitting.stream().anyMatch(key -> key.id().equals(keyId));
+        if (identified || keys.newest(algorithm, keyId).stream().noneMatch(key -> key.signed(token, algorithm)))
             throw new Malformed("token with a wrong signature");
     }
 

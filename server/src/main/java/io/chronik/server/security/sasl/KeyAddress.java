@@ -1,24 +1,62 @@
 package io.chronik.server.security.sasl;
 
+import io.chronik.server.net.HandshakeFailure;
+import io.chronik.server.security.tls.BadKeys;
+import io.chronik.server.security.tls.HttpsSockets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLHandshakeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A key set at the address that the operator has set: a file, or an HTTP server, which is asked without following it
 /// elsewhere.
 final class KeyAddress implements TokenKeys.Source {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyAddress.class);
     private static final int MAX_BYTES = 1_048_576;
     private static final int TIMEOUT_MS = 5_000;
 
     private final URI address;
+    private final Map<String, String> tls;
     private volatile FileTime read = FileTime.fromMillis(0);
 
-    KeyAddress(URI address) {
+    /// `tls` are Kafka's `ssl.*` options. Their files are read for each request, so they can be renewed.
+    KeyAddress(URI address, Map<String, String> tls) {
         this.address = address;
+        this.tls = tls;
+    }
+
+    /// Fails for bad TLS files. A key set in a file only gets a warning, because it may be written later.
+    void checkFiles() throws BadKeys {
+        if (!tls.isEmpty()) {
+            var _ = sockets();
+        }
+        if (!isFile()) return;
+        try {
+            var _ = TokenKey.parseSet(read());
+        } catch (IOException | Jwt.Malformed e) {
+            LOG.atWarn()
+                    .addKeyValue("source", address)
+                    .addKeyValue("reason", e instanceof NoSuchFileException ? "there is no such file" : e.getMessage())
+                    .log(
+                            "cannot read sasl.oauthbearer.jwks.endpoint.url; every token is rejected until it can be read");
+        }
+    }
+
+    private HttpsSockets sockets() throws BadKeys {
+        try {
+            return HttpsSockets.of(tls);
+        } catch (BadKeys bad) {
+            throw new BadKeys("the JAAS options of OAUTHBEARER: " + bad.getMessage(), bad);
+        }
     }
 
     private boolean isFile() {
@@ -54,11 +92,19 @@ final class KeyAddress implements TokenKeys.Source {
         connection.setReadTimeout(TIMEOUT_MS);
         connection.setRequestProperty("Accept", "application/json");
         try {
+            if (!tls.isEmpty() && connection instanceof HttpsURLConnection https) https.setSSLSocketFactory(sockets());
             int status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) throw new IOException("it answers with status " + status);
             try (InputStream in = connection.getInputStream()) {
                 return bounded(in, endNs);
             }
+        } catch (BadKeys bad) {
+            throw new IOException(bad.getMessage(), bad);
+        } catch (SSLHandshakeException e) {
+            throw new IOException(
+                    HandshakeFailure.reason(e) + "; TLS for this URL is set by the ssl.* options of the OAUTHBEARER"
+                            + " JAAS configuration, such as ssl.truststore.location",
+                    e);
         } finally {
             connection.disconnect();
         }

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.chronik.server.config.SaslConfig;
 import io.chronik.server.config.SaslConfig.Bearer;
+import io.chronik.server.security.tls.BadKeys;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
@@ -40,6 +41,12 @@ public final class Logins implements AutoCloseable {
         this.decoys = new Decoys(credentials);
         this.meter = meter;
         new SecureRandom().nextBytes(passwordKey);
+    }
+
+    /// Reads the local files that `config` names, so that a mistake shows at the start. Blocks on the disk.
+    public static void checkFiles(SaslConfig config) throws BadKeys {
+        Bearer bearer = config.bearer();
+        if (bearer != null) new KeyAddress(bearer.keys(), bearer.keysTls()).checkFiles();
     }
 
     /// For one listener. `required`: nothing else passes before a login; otherwise who does not begin with one may stay
@@ -89,7 +96,7 @@ public final class Logins implements AutoCloseable {
 
     private static Mechanism bearer(Bearer bearer) {
         TokenKeys keys = new TokenKeys(
-                new KeyAddress(bearer.keys()),
+                new KeyAddress(bearer.keys(), bearer.keysTls()),
                 new TokenKeys.Pauses(bearer.refreshMs(), bearer.retryMs(), bearer.maxRetryMs()),
                 () -> NANOSECONDS.toMillis(System.nanoTime()));
         return new BearerLogin(new BearerTokens(bearer, keys), System::currentTimeMillis);

@@ -56,12 +56,14 @@ final class TokenKeys {
             }
         }
         List<TokenKey> fitting = fitting(algorithm, keyId);
-        if (!fitting.isEmpty()) return fitting;
+        return fitting.isEmpty() ? newest(algorithm, keyId) : fitting;
+    }
+
+    /// The same after reading the keys again, unless they have just been read.
+    List<TokenKey> newest(String algorithm, String keyId) {
         reading.lock(); // Whoever reads them at this moment may find it.
         try {
-            fitting = fitting(algorithm, keyId);
-            if (!fitting.isEmpty() || nowMs.getAsLong() < nextReadMs) return fitting;
-            read(nowMs.getAsLong());
+            if (nowMs.getAsLong() >= nextReadMs) read(nowMs.getAsLong());
             return fitting(algorithm, keyId);
         } finally {
             reading.unlock();

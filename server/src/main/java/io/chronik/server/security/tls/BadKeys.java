@@ -8,7 +8,7 @@ public final class BadKeys extends Exception {
         super(message);
     }
 
-    BadKeys(String message, Throwable cause) {
+    public BadKeys(String message, Throwable cause) {
         super(message, cause);
     }
 }

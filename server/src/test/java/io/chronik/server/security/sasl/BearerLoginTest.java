@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ class BearerLoginTest {
     }
 
     private static Exchange begin() {
-        Bearer rules = new Bearer(URI.create("file:///x"), "i", List.of("a"), "sub", "scope", 0, 1_000, 1, 1);
+        Bearer rules = new Bearer(URI.create("file:///x"), Map.of(), "i", List.of("a"), "sub", "scope", 0, 1_000, 1, 1);
         TokenKeys keys = new TokenKeys(new Keys(), new TokenKeys.Pauses(1_000, 1, 1), () -> 0);
         return new BearerLogin(new BearerTokens(rules, keys), () -> 1_500_000).begin();
     }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -56,6 +57,7 @@ class BearerTokensTest {
     private static BearerTokens tokens(Keys keys) {
         Bearer rules = new Bearer(
                 URI.create("file:///x"),
+                Map.of(),
                 "https://issuer",
                 List.of("chronik"),
                 "sub",
@@ -68,7 +70,11 @@ class BearerTokensTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512"})
+    @ValueSource(
+            strings = {
+                "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA", "Ed25519",
+                "Ed448"
+            })
     void takesTokensSignedByEachAlgorithmWithAPrivateKey(String algorithm) throws Malformed {
         // Given
         Issuer issuer = Issuer.of("k", algorithm);
@@ -167,6 +173,36 @@ class BearerTokensTest {
         // Then
         assertThat(tokens.check(next.token(CLAIMS), NOW_MS).principalName()).isEqualTo("alice");
         assertThatThrownBy(() -> tokens.check(ISSUER.token(CLAIMS), NOW_MS)).hasMessageContaining("unknown key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"alg\":\"ES256\"}", "{\"alg\":\"ES256\",\"kid\":\"any\"}"})
+    void keysWithoutIdsAreAcceptedAndCanBeRotated(String header) throws Malformed {
+        // Given
+        Issuer first = Issuer.of("", "ES256");
+        Keys keys = new Keys(first);
+        BearerTokens tokens = tokens(keys);
+        tokens.check(first.token(header, CLAIMS), NOW_MS);
+
+        // When
+        Issuer next = Issuer.of("", "ES256");
+        keys.set = Issuer.set(next);
+        keys.nowMs = 1_000;
+
+        // Then
+        assertThat(tokens.check(next.token(header, CLAIMS), NOW_MS).principalName())
+                .isEqualTo("alice");
+        assertThatThrownBy(() -> tokens.check(first.token(header, CLAIMS), NOW_MS))
+                .hasMessageContaining("wrong signature");
+    }
+
+    @Test
+    void aKeyMayBePublishedInStandardBase64() throws Malformed {
+        Keys keys = new Keys();
+        String padded = ISSUER.key().replace('-', '+').replace('_', '/').replace("\",\"e\"", "==\",\"e\"");
+        keys.set = ("{\"keys\":[" + padded + "]}").getBytes(StandardCharsets.UTF_8);
+        assertThat(tokens(keys).check(ISSUER.token(CLAIMS), NOW_MS).principalName())
+                .isEqualTo("alice");
     }
 
     @Test

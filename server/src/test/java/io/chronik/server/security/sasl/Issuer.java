@@ -7,6 +7,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
+import java.security.interfaces.EdECPublicKey;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.MGF1ParameterSpec;
@@ -18,6 +19,11 @@ import java.util.Base64;
 record Issuer(String keyId, String algorithm, KeyPair keys) {
     static Issuer of(String keyId, String algorithm) {
         try {
+            if (algorithm.startsWith("Ed"))
+                return new Issuer(
+                        keyId,
+                        algorithm,
+                        KeyPairGenerator.getInstance(algorithm).generateKeyPair());
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm.startsWith("ES") ? "EC" : "RSA");
             switch (algorithm) {
                 case "ES256" -> generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -55,6 +61,7 @@ record Issuer(String keyId, String algorithm, KeyPair keys) {
                     switch (algorithm.substring(0, 2)) {
                         case "ES" -> "SHA" + bits + "withECDSAinP1363Format";
                         case "PS" -> "RSASSA-PSS";
+                        case "Ed" -> "EdDSA";
                         default -> "SHA" + bits + "withRSA";
                     });
             if (algorithm.startsWith("PS"))
@@ -85,6 +92,14 @@ record Issuer(String keyId, String algorithm, KeyPair keys) {
                                 keyId,
                                 number(key.getW().getAffineX(), (bits + 7) / 8),
                                 number(key.getW().getAffineY(), (bits + 7) / 8));
+            }
+            case EdECPublicKey key -> {
+                byte[] encoded = key.getEncoded(); // Twelve bytes of DER, then the point.
+                yield "{\"kty\":\"OKP\",\"crv\":\"%s\",\"kid\":\"%s\",\"x\":\"%s\"}"
+                        .formatted(
+                                key.getParams().getName(),
+                                keyId,
+                                base64(Arrays.copyOfRange(encoded, 12, encoded.length)));
             }
             default -> throw new AssertionError("no such key");
         };
