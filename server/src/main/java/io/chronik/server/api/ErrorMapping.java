@@ -15,6 +15,8 @@ import org.apache.kafka.common.requests.ProduceRequest;
 /// UNKNOWN_SERVER_ERROR, and nothing that failed becomes NONE.
 public final class ErrorMapping {
     private static final short FIRST_PRODUCE_WITH_ABORTABLE = 11;
+    private static final short FIRST_TXN_OFFSET_COMMIT_WITH_LOADING = 2;
+    private static final short FIRST_TXN_OFFSET_COMMIT_WITH_ABORTABLE = 4;
 
     private ErrorMapping() {}
 
@@ -45,6 +47,19 @@ public final class ErrorMapping {
                     NOT_LEADER_OR_FOLLOWER -> Errors.NOT_ENOUGH_REPLICAS;
             case CONCURRENT_TRANSACTIONS ->
                 version > ProduceRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2 ? error : Errors.NOT_ENOUGH_REPLICAS;
+            default -> error;
+        };
+    }
+
+    /// The code for `error` that producers of this version of TxnOffsetCommit understand. No version has
+    /// PRODUCER_FENCED.
+    public static Errors ofTxnOffsetCommit(Errors error, short version) {
+        return switch (error) {
+            case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
+            case TRANSACTION_ABORTABLE ->
+                version < FIRST_TXN_OFFSET_COMMIT_WITH_ABORTABLE ? Errors.INVALID_TXN_STATE : error;
+            case COORDINATOR_LOAD_IN_PROGRESS ->
+                version < FIRST_TXN_OFFSET_COMMIT_WITH_LOADING ? Errors.COORDINATOR_NOT_AVAILABLE : error;
             default -> error;
         };
     }

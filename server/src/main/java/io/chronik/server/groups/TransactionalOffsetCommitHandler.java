@@ -4,6 +4,7 @@ import io.chronik.coordinators.groups.Groups;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
@@ -24,9 +25,6 @@ import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 /// the others by the group.
 record TransactionalOffsetCommitHandler(CoordinatorTopic offsetsTopic, Groups groups, MetadataService metadata)
         implements ApiHandler {
-    /// Older producers may stop at COORDINATOR_LOAD_IN_PROGRESS.
-    private static final short FIRST_VERSION_WITH_LOADING = 2;
-
     @Override
     public void handle(ClientRequest request) {
         CoordinatorRequest call = new CoordinatorRequest(request);
@@ -60,7 +58,7 @@ record TransactionalOffsetCommitHandler(CoordinatorTopic offsetsTopic, Groups gr
                 .ready()
                 .thenCompose(_ -> groups.commitTransactionalOffsets(call.context(), forGroup))
                 .thenApply(committed ->
-                        answer.merge(known(committed, call.version())).build());
+                        answer.merge(forVersion(committed, call.version())).build());
     }
 
     private static TxnOffsetCommitRequestTopic validPart(
@@ -76,14 +74,14 @@ record TransactionalOffsetCommitHandler(CoordinatorTopic offsetsTopic, Groups gr
         return valid;
     }
 
-    private static TxnOffsetCommitResponseData known(TxnOffsetCommitResponseData answer, short version) {
-        if (version >= FIRST_VERSION_WITH_LOADING) return answer;
-        answer.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> {
-                    if (partition.errorCode() == Errors.COORDINATOR_LOAD_IN_PROGRESS.code()) {
-                        partition.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code());
-                    }
-                }));
+    private static TxnOffsetCommitResponseData forVersion(TxnOffsetCommitResponseData answer, short version) {
+        for (var topic : answer.topics()) {
+            for (var partition : topic.partitions()) {
+                Errors error = Errors.forCode(partition.errorCode());
+                partition.setErrorCode(
+                        ErrorMapping.ofTxnOffsetCommit(error, version).code());
+            }
+        }
         return answer;
     }
 }
