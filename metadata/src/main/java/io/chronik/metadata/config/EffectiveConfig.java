@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class EffectiveConfig {
     /// With so many replicas an acknowledged record is on two disks, unless somebody says otherwise.
     private static final int REPLICAS_FOR_TWO_IN_SYNC = 3;
+
+    private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.([^.]+\\.)(.+)");
 
     private final ConfigCatalog catalog;
     private final ClusterImage image;
@@ -52,6 +57,11 @@ public final class EffectiveConfig {
         List<EffectiveSetting> settings = new ArrayList<>();
         Predicate<String> isSet = name -> staticNode.containsKey(name) || dynamicNode.containsKey(name);
         for (ConfigKey key : described(ConfigResource.Type.BROKER, isSet)) settings.add(nodeSetting(key));
+        Stream.of(staticNode, dynamicAllNodes, dynamicNode)
+                .flatMap(layer -> layer.keySet().stream())
+                .distinct()
+                .forEach(name -> listenerSetting(name).ifPresent(settings::add));
+        settings.sort(Comparator.comparing(setting -> setting.key().name()));
         return settings;
     }
 
@@ -156,6 +166,32 @@ public final class EffectiveConfig {
             return new EffectiveSetting(key, shown(key, key.defaultValue()), ConfigSource.DEFAULT_CONFIG, List.of());
         Synonym strongest = found.getFirst();
         return new EffectiveSetting(key, strongest.value(), strongest.source(), found);
+    }
+
+    /// For `listener.name.NAME.[MECHANISM.]BASE`, which has the type and the secrecy of BASE; empty for other names.
+    private Optional<EffectiveSetting> listenerSetting(String name) {
+        Matcher parts = OF_LISTENER.matcher(name);
+        if (!parts.matches()) return Optional.empty();
+        return catalog.find(ConfigResource.Type.BROKER, parts.group(1) + parts.group(2))
+                .or(() -> catalog.find(ConfigResource.Type.BROKER, parts.group(2)))
+                .map(base -> {
+                    List<String> names = List.of(name, base.name());
+                    ConfigKey key = new ConfigKey(
+                            name,
+                            base.type(),
+                            null,
+                            base.documentation(),
+                            names,
+                            true,
+                            base.sensitive(),
+                            base.honoured());
+                    List<Synonym> found = new ArrayList<>();
+                    collectFromNode(found, names);
+                    found.replaceAll(one -> new Synonym(one.name(), shown(key, one.value()), one.source()));
+                    while (!found.getFirst().name().equals(name)) found.removeFirst();
+                    return new EffectiveSetting(
+                            key, found.getFirst().value(), found.getFirst().source(), found);
+                });
     }
 
     private void collectFromNode(List<Synonym> found, List<String> names) {

@@ -40,6 +40,7 @@ public final class AlterReassignments {
             AlterPartitionReassignmentsRequestData request, ClusterImage image) {
         AlterReassignments decision = new AlterReassignments(image, request.allowReplicationFactorChange());
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
+                .setErrorMessage(null)
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
         for (ReassignableTopic topic : request.topics()) {
             ReassignableTopicResponse answer = new ReassignableTopicResponse().setName(topic.name());

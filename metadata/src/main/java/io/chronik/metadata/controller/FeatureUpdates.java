@@ -59,7 +59,7 @@ public final class FeatureUpdates {
     /// `levels`: those that this node can write.
     public static Decision<UpdateFeaturesResponseData> decide(
             UpdateFeaturesRequestData request, ClusterImage image, MetadataLevels levels) {
-        UpdateFeaturesResponseData response = new UpdateFeaturesResponseData();
+        UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
         List<Command> commands = new ArrayList<>();
         ApiError first = ApiError.NONE;
         for (FeatureUpdateKey update : request.featureUpdates()) {

@@ -18,7 +18,8 @@ public final class ListReassignments {
 
     public static ListPartitionReassignmentsResponseData answer(
             ListPartitionReassignmentsRequestData request, ClusterImage image) {
-        ListPartitionReassignmentsResponseData response = new ListPartitionReassignmentsResponseData();
+        ListPartitionReassignmentsResponseData response =
+                new ListPartitionReassignmentsResponseData().setErrorMessage(null);
         if (request.topics() == null) {
             for (TopicImage topic : new TreeMap<>(image.topicsByName()).values()) {
                 add(

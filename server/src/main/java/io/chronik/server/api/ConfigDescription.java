@@ -41,12 +41,12 @@ record ConfigDescription(
         Topic.validate(name);
         if (image.topic(name).isEmpty())
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
-        return effective.topic(name);
+        return effective.topic(name).stream().map(KafkaConfigView::ofTopic).toList();
     }
 
     private List<EffectiveSetting> group(String id) {
         if (id.isEmpty()) throw new InvalidRequestException("Group name must not be empty");
-        return effective.group(id);
+        return effective.group(id).stream().map(KafkaConfigView::ofGroup).toList();
     }
 
     /// There are none, so none has settings.
@@ -58,7 +58,7 @@ record ConfigDescription(
     private List<EffectiveSetting> node(String name) {
         if (name.isEmpty()) return effective.allNodes();
         requireThisNode(name, " or empty string");
-        return effective.node();
+        return effective.node().stream().map(KafkaConfigView::ofBroker).toList();
     }
 
     private void requireThisNode(String name, String alternative) {
@@ -108,8 +108,7 @@ record ConfigDescription(
                 results.add(new DescribeConfigsResourceResult()
                         .setName(logger)
                         .setValue(level)
-                        .setConfigSource(ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG.id())
-                        .setConfigType(ConfigType.STRING.id()));
+                        .setConfigSource(ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG.id()));
         });
         return results;
     }

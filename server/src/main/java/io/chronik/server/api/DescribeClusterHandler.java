@@ -26,7 +26,7 @@ public final class DescribeClusterHandler implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         DescribeClusterRequestData asked = ((DescribeClusterRequest) request.body()).data();
-        DescribeClusterResponseData data = new DescribeClusterResponseData().setEndpointType(asked.endpointType());
+        DescribeClusterResponseData data = new DescribeClusterResponseData();
         if (asked.endpointType() == BROKERS) {
             describe(request, asked, data);
         } else {

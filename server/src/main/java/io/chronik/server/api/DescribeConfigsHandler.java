@@ -28,6 +28,9 @@ final class DescribeConfigsHandler implements ApiHandler {
     /// All settings of 5,000 topics fit; beyond, a reply would take memory that no operator has use for.
     private static final int MAX_SETTINGS = 250_000;
 
+    /// A repeated resource is charged as a whole broker, however few names it asks for: it takes as long to describe.
+    private static final int SETTINGS_PER_REPEAT = 500;
+
     private final MetadataService metadata;
     private final KafkaConfigCatalog catalog;
     private final NodeConfig node;
@@ -55,12 +58,14 @@ final class DescribeConfigsHandler implements ApiHandler {
                 image, effective, node.nodeId(), asked.includeSynonyms(), asked.includeDocumentation());
         DescribeConfigsResponseData data = new DescribeConfigsResponseData();
         Set<ConfigResource> seen = new HashSet<>();
-        int settings = 0;
+        long settings = 0;
         for (DescribeConfigsResource resource : asked.resources()) {
             DescribeConfigsResult result = settings < MAX_SETTINGS
-                    ? describe(resource, description, seen)
+                    ? describe(resource, description)
                     : failed(new InvalidRequestException("Too many settings for one reply; ask for fewer resources"));
-            settings += result.configs().size();
+            var described =
+                    new ConfigResource(ConfigResource.Type.forId(resource.resourceType()), resource.resourceName());
+            settings += seen.add(described) ? result.configs().size() : SETTINGS_PER_REPEAT;
             data.results()
                     .add(result.setResourceType(resource.resourceType()).setResourceName(resource.resourceName()));
         }
@@ -81,12 +86,9 @@ final class DescribeConfigsHandler implements ApiHandler {
         return all;
     }
 
-    private static DescribeConfigsResult describe(
-            DescribeConfigsResource resource, ConfigDescription description, Set<ConfigResource> seen) {
+    private static DescribeConfigsResult describe(DescribeConfigsResource resource, ConfigDescription description) {
         ConfigResource.Type type = ConfigResource.Type.forId(resource.resourceType());
         try {
-            if (!seen.add(new ConfigResource(type, resource.resourceName())))
-                throw new InvalidRequestException("Each resource must appear at most once.");
             return new DescribeConfigsResult()
                     .setConfigs(description.of(type, resource.resourceName(), resource.configurationKeys()));
         } catch (ApiException refused) {

@@ -46,9 +46,10 @@ public final class DescribeProducersHandler implements ApiHandler {
 
     private PartitionResponse describe(String topic, int partition) {
         PartitionResponse answer = new PartitionResponse().setPartitionIndex(partition);
-        if (!Topic.isValid(topic)) return answer.setErrorCode(Errors.INVALID_TOPIC_EXCEPTION.code());
+        if (!Topic.isValid(topic)) return failed(answer, Errors.INVALID_TOPIC_EXCEPTION);
         return switch (lookup.find(topic, Uuid.ZERO_UUID, partition)) {
-            case PartitionLookup.Found.Missing(Errors error) -> answer.setErrorCode(error.code());
+            case PartitionLookup.Found.Missing(Errors error) ->
+                lookup.image().topic(topic).isPresent() ? answer.setErrorCode(error.code()) : failed(answer, error);
             case PartitionLookup.Found.Local(Partition replica) -> {
                 if (replica.view().role() == PartitionView.Role.IDLE)
                     yield answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
@@ -65,5 +66,9 @@ public final class DescribeProducersHandler implements ApiHandler {
                 yield answer;
             }
         };
+    }
+
+    private static PartitionResponse failed(PartitionResponse answer, Errors error) {
+        return answer.setErrorCode(error.code()).setErrorMessage(error.message());
     }
 }

@@ -105,7 +105,8 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
             return new DescribeTopicPartitionsResponseTopic()
                     .setErrorCode(error.code())
                     .setName(name)
-                    .setIsInternal(Topic.isInternal(name));
+                    .setIsInternal(Topic.isInternal(name))
+                    .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
         }
 
         private DescribeTopicPartitionsResponsePartition describe(int index, PartitionImage partition) {

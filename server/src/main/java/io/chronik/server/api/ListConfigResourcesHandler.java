@@ -15,12 +15,13 @@ import org.apache.kafka.common.requests.ListConfigResourcesResponse;
 /// ListConfigResources (KIP-1142): the topics, nodes and groups that settings can be asked of. Version 0 asks for
 /// client metrics subscriptions only (KIP-714), which Chronik does not have: an empty list.
 final class ListConfigResourcesHandler implements ApiHandler {
+    /// In the order in which Kafka lists them, whatever the order in the request.
     private static final List<ConfigResource.Type> ALL = List.of(
-            ConfigResource.Type.TOPIC,
-            ConfigResource.Type.BROKER,
-            ConfigResource.Type.BROKER_LOGGER,
+            ConfigResource.Type.GROUP,
             ConfigResource.Type.CLIENT_METRICS,
-            ConfigResource.Type.GROUP);
+            ConfigResource.Type.BROKER_LOGGER,
+            ConfigResource.Type.BROKER,
+            ConfigResource.Type.TOPIC);
 
     private final MetadataService metadata;
 
@@ -39,7 +40,8 @@ final class ListConfigResourcesHandler implements ApiHandler {
         List<ConfigResource.Type> types = types(asked);
         if (!ALL.containsAll(types)) return data.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         ClusterImage image = metadata.image();
-        for (ConfigResource.Type type : types) {
+        for (ConfigResource.Type type : ALL) {
+            if (!types.contains(type)) continue;
             names(type, image)
                     .forEach(name -> data.configResources()
                             .add(new ListConfigResourcesResponseData.ConfigResource()

@@ -55,15 +55,14 @@ public final class ListOffsetsHandler implements ApiHandler {
         short version = request.header().apiVersion();
         IsolationLevel isolation = body.isolationLevel();
         Set<TopicPartition> duplicates = duplicates(body);
+        Set<TopicPartition> rejected = new HashSet<>();
         List<ListOffsetsTopicResponse> topics = new ArrayList<>();
         for (ListOffsetsTopic topic : body.data().topics()) {
             List<ListOffsetsPartitionResponse> partitions = new ArrayList<>();
             for (ListOffsetsPartition partition : topic.partitions()) {
-                boolean doubled = duplicates.contains(new TopicPartition(topic.name(), partition.partitionIndex()));
-                partitions.add(
-                        doubled
-                                ? failed(partition, Errors.INVALID_REQUEST)
-                                : offset(topic.name(), partition, isolation, version));
+                TopicPartition id = new TopicPartition(topic.name(), partition.partitionIndex());
+                if (!duplicates.contains(id)) partitions.add(offset(topic.name(), partition, isolation, version));
+                else if (rejected.add(id)) partitions.add(failed(partition, Errors.INVALID_REQUEST));
             }
             topics.add(new ListOffsetsTopicResponse().setName(topic.name()).setPartitions(partitions));
         }

@@ -7,6 +7,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +24,10 @@ import org.apache.kafka.common.requests.MetadataResponse;
 
 /// Metadata: the image as a client sees it. Topics that may be created by asking for them are, before the answer.
 public final class MetadataHandler implements ApiHandler {
+    /// Kafka lists unknown names after the existing topics, and unknown ids before them.
+    private static final Comparator<MetadataResponseTopic> EXISTING_FIRST =
+            Comparator.comparing(topic -> topic.errorCode() != Errors.NONE.code());
+
     private final MetadataService metadata;
     private final AdvertisedAddress addresses;
     private final TopicCreation creation;
@@ -63,9 +68,15 @@ public final class MetadataHandler implements ApiHandler {
             case AskedTopics.All() ->
                 image.topicsByName().values().stream().map(this::describe).toList();
             case AskedTopics.ByName(Set<String> names) ->
-                names.stream().map(name -> describe(image, name)).toList();
+                names.stream()
+                        .map(name -> describe(image, name))
+                        .sorted(EXISTING_FIRST)
+                        .toList();
             case AskedTopics.ById(Set<Uuid> ids) ->
-                ids.stream().map(id -> describe(image, id)).toList();
+                ids.stream()
+                        .map(id -> describe(image, id))
+                        .sorted(EXISTING_FIRST.reversed())
+                        .toList();
         };
     }
 
@@ -138,7 +149,8 @@ public final class MetadataHandler implements ApiHandler {
                                     .setRack(node.rack())));
         }
         for (MetadataResponseTopic topic : topics) {
-            boolean asksOperations = asked.includeTopicAuthorizedOperations() && topic.errorCode() == 0;
+            boolean asksOperations =
+                    asked.includeTopicAuthorizedOperations() && topic.errorCode() != Errors.UNKNOWN_TOPIC_ID.code();
             topic.setTopicAuthorizedOperations(
                     asksOperations ? AuthorizedOperations.TOPIC : AuthorizedOperations.NOT_ASKED);
             data.topics().add(topic);

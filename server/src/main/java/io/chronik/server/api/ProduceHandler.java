@@ -44,6 +44,10 @@ public final class ProduceHandler implements ApiHandler {
     /// Whoever speaks an older one can't read it either (KIP-110).
     private static final short FIRST_VERSION_WITH_ZSTD = 7;
 
+    /// Kafka reports the log start offset with every other rejected batch.
+    private static final Set<Errors> WITHOUT_LOG_START =
+            Set.of(Errors.MESSAGE_TOO_LARGE, Errors.RECORD_LIST_TOO_LARGE, Errors.CORRUPT_MESSAGE);
+
     private static final String ADMIN_CLIENT_ID = "__admin_client";
 
     private final PartitionLookup lookup;
@@ -238,7 +242,7 @@ public final class ProduceHandler implements ApiHandler {
             fail(slot, ErrorMapping.of(outcome), ErrorMapping.message(outcome).orElse(null));
             meter.onProduceFailed(topic);
             if (outcome instanceof AppendOutcome.Rejected rejected) {
-                slot.setLogStartOffset(rejected.logStartOffset());
+                if (!WITHOUT_LOG_START.contains(rejected.error())) slot.setLogStartOffset(rejected.logStartOffset());
                 slot.setRecordErrors(rejected.recordErrors().stream()
                         .map(each -> new BatchIndexAndErrorMessage()
                                 .setBatchIndex(each.batchIndex())

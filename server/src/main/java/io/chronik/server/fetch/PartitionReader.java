@@ -110,13 +110,13 @@ final class PartitionReader {
     private FetchedPartition read(FetchTarget target, int leftBytes, boolean atLeastOne, Client client) {
         Errors denial = client.mayRead() == null ? Errors.NONE : authorize(target, client.byId(), client.mayRead());
         if (denial != Errors.NONE)
-            return new FetchedPartition(target, target.topic(), failed(target, denial), null, null);
+            return new FetchedPartition(target, target.topic(), rejected(target, denial), null, null);
         PartitionLookup.Found found = client.byId()
                 ? lookup.find(target.topicId(), target.partition())
                 : lookup.find(target.topic(), target.topicId(), target.partition());
         return switch (found) {
             case PartitionLookup.Found.Missing(Errors error) ->
-                new FetchedPartition(target, target.topic(), failed(target, error), null, null);
+                new FetchedPartition(target, target.topic(), rejected(target, error), null, null);
             case PartitionLookup.Found.Local(Partition replica) -> {
                 PartitionView view = replica.view();
                 PartitionData data = read(target, view, leftBytes, atLeastOne, client);
@@ -202,7 +202,12 @@ final class PartitionReader {
         return MemoryRecords.EMPTY;
     }
 
+    /// Kafka's list of aborted transactions is null when reading the replica fails, and empty when it is not tried.
     private static PartitionData failed(FetchTarget target, Errors error) {
+        return rejected(target, error).setAbortedTransactions(null);
+    }
+
+    private static PartitionData rejected(FetchTarget target, Errors error) {
         return FetchResponse.partitionResponse(target.partition(), error).setRecords(MemoryRecords.EMPTY);
     }
 }

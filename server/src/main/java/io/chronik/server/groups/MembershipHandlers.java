@@ -4,6 +4,10 @@ import io.chronik.coordinators.groups.Groups;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.net.ClientRequest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatResponse;
@@ -25,7 +29,17 @@ record MembershipHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
         call.replyWith(
                 offsetsTopic,
                 () -> groups.joinGroup(call.context(), body.data())
+                        .thenCompose(data -> whenVisible(call, body.data().groupId(), data))
                         .thenApply(data -> new JoinGroupResponse(data, call.version())));
+    }
+
+    /// The coordinator completes the first join of a group before the record that creates the group is committed, and
+    /// until then DescribeGroups would call the group dead. A stable read waits for the writes before it.
+    private CompletableFuture<JoinGroupResponseData> whenVisible(
+            CoordinatorRequest call, String groupId, JoinGroupResponseData joined) {
+        if (joined.generationId() != 1) return CompletableFuture.completedFuture(joined);
+        var nothing = new OffsetFetchRequestGroup().setGroupId(groupId).setTopics(List.of());
+        return groups.fetchOffsets(call.context(), nothing, true).handle((_, _) -> joined);
     }
 
     /// From version 5 on the member says which protocol it thinks was chosen (KIP-559).

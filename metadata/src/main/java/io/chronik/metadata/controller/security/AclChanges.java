@@ -79,7 +79,7 @@ public final class AclChanges {
         Set<AclBinding> deleted = new LinkedHashSet<>();
         for (DeleteAclsFilter asked : request.filters()) {
             AclBindingFilter filter = filter(asked);
-            DeleteAclsFilterResult result = new DeleteAclsFilterResult();
+            DeleteAclsFilterResult result = new DeleteAclsFilterResult().setErrorMessage(null);
             if (filter.isUnknown()) {
                 result.setErrorCode(Errors.INVALID_REQUEST.code())
                         .setErrorMessage(

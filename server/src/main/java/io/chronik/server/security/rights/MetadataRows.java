@@ -23,6 +23,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// What there is: topics, partitions and nodes. Topics that a client may not describe are not shown to it, and it does
@@ -54,7 +55,7 @@ final class MetadataRows {
                     answer.setClusterAuthorizedOperations(Operations.ofCluster(passage.access()));
                 if (!passage.asked().includeTopicAuthorizedOperations()) return;
                 for (MetadataResponseTopic topic : answer.topics())
-                    if (topic.errorCode() == Errors.NONE.code())
+                    if (topic.topicAuthorizedOperations() != MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED)
                         topic.setTopicAuthorizedOperations(
                                 Operations.of(passage.access(), ResourceType.TOPIC, topic.name()));
             });
@@ -116,7 +117,8 @@ final class MetadataRows {
             if (topics.isEmpty()) nameAll(passage);
             else if (isCursorAmong(topics, passage.asked())) refuseSome(passage, topics);
             passage.change(answer -> answer.topics().stream()
-                    .filter(topic -> topic.errorCode() == Errors.NONE.code())
+                    .filter(topic ->
+                            topic.topicAuthorizedOperations() != MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED)
                     .forEach(topic -> topic.setTopicAuthorizedOperations(
                             Operations.of(passage.access(), ResourceType.TOPIC, topic.name()))));
         }));
