@@ -7,18 +7,44 @@
 #   integration-tests/requests.sh compare PORT 20000 [SEED]  the same requests to the real Kafka on 127.0.0.1:PORT, with
 #                                                         group.min.session.timeout.ms=50 and group.initial.rebalance.delay.ms=0:
 #                                                         lists where the error codes differ
+#   integration-tests/requests.sh record [SCRIPT...]      starts a Kafka and records its whole responses to the scenarios in
+#                                                         src/test/resources/io/chronik/it/responses, which ResponsesTest replays
 #
 # Ends with 0 when all was well. More for the JVM: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 case ${1:-} in
-  run | replay | compare) ;;
+  run | replay | compare | record) ;;
   *)
     sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' "$0"
     exit 2
     ;;
 esac
 java=$(../chronik --java-home)/bin/java
+classpath=target/test-classes:$(cat target/test.classpath)
+
+record() {
+  local scripts=src/test/resources/io/chronik/it/responses port=${KAFKA_PORT:-19492} settings
+  mapfile -t settings < <(grep -v '^#' "$scripts/broker.properties")
+  dir=$(mktemp -d)
+  ./rights.sh kafka "$port" "$dir" "${settings[@]}" \
+    "listeners=PLAINTEXT://127.0.0.1:$port,CONTROLLER://127.0.0.1:$((port + 1)),SASL_PLAINTEXT://127.0.0.1:$((port + 2))" \
+    listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT >"$dir/log" 2>&1 &
+  broker=$!
+  trap 'kill "$broker" 2>/dev/null || true; wait "$broker" 2>/dev/null || true; rm -rf "$dir"' EXIT
+  until (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do
+    kill -0 "$broker" || { tail -n 20 "$dir/log" >&2; exit 1; }
+    sleep 0.2
+  done
+  # shellcheck disable=SC2086
+  "$java" -Xmx512m --enable-native-access=ALL-UNNAMED ${IT_OPTS:-} -cp "$classpath" io.chronik.it.responses.RecordCommand \
+    "$port" "$((port + 2))" "$scripts" "$@"
+}
+
+if [ "$1" = record ]; then
+  record "${@:2}"
+  exit
+fi
 # shellcheck disable=SC2086
 exec "$java" -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${IT_OPTS:-} \
-  -cp "target/test-classes:$(cat target/test.classpath)" io.chronik.it.requests.RequestsCommand "$@"
+  -cp "$classpath" io.chronik.it.requests.RequestsCommand "$@"
