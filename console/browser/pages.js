@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
-import { background, chronik, openPage, startCluster } from "./stage.js";
+import { background, chronik, openPage, startCluster, startProxy } from "./stage.js";
 
 // Beside the browser a node may wait for a processor; none shall be taken for dead because of that.
 const SETTINGS = [
@@ -105,6 +105,12 @@ test("the keyboard leads to a record, and its URL leads back there", async () =>
   await look("record");
   await page.keyboard.press("Escape");
   await dialog.waitFor({ state: "detached" });
+});
+
+test("a filter that is nearly right offers its correction", async () => {
+  await open("topics/demo-payments?filter=result%3Ddeclined");
+  await page.getByRole("link", { name: "value.result=declined" }).click();
+  await see(/50 records · [\d,]+ searched/);
 });
 
 test("pages go on where the last has ended, both ways, and live records come by themselves", async () => {
@@ -217,6 +223,7 @@ test("groups of any name open, and their commands keep them one word", async () 
       execFileSync("bash", ["-c", `chronik() { printf %s "\${!#}"; }; ${command}`], { encoding: "utf8" }),
       group,
     );
+    assert.ok(command.includes(` -b ${process.env.CHRONIK_BOOTSTRAP.split(",")[0]} `), command);
     assert.equal(await cells("Stands at").textContent(), "7");
   }
   await look("odd-group");
@@ -298,6 +305,20 @@ test("in a secured cluster a user may do what the rules allow, and no more", asy
   await see("50 records");
 });
 
+test("a user logs in behind a proxy with a password and a path prefix", async () => {
+  const port = await startProxy(base, "ops:gate");
+  const browser = page.context().browser();
+  const proxied = await browser.newPage({ httpCredentials: { username: "ops", password: "gate" } });
+  proxied.setDefaultTimeout(90000);
+  await proxied.goto(`http://127.0.0.1:${port}/kafka#/topics/demo-orders`, { waitUntil: "commit" });
+  await fill("User", "ann", proxied);
+  await fill("Password", "another", proxied);
+  await proxied.keyboard.press("Enter");
+  await see("50 records", proxied);
+  await see(/chronik consume -b \S+ --command-config .*user.properties/, proxied);
+  await proxied.close();
+});
+
 test("the page says when a node is gone, another one or its own", async () => {
   chronik("dev kill 3");
   await open("");
@@ -305,6 +326,8 @@ test("the page says when a node is gone, another one or its own", async () => {
   await open("nodes");
   await see("No: the metadata quorum would lose its majority");
   await look("nodes");
+  chronik("dev kill 2");
+  await see(/node 1 is not ready: .*(majority|controller)/);
   chronik("dev kill 1");
   await see("does not answer. Trying again");
   startCluster(3, ...SETTINGS);

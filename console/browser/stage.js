@@ -1,6 +1,8 @@
 // A cluster of the distribution in a directory of its own, and a browser before it.
 import { execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
+import { request } from "node:https";
 import { tmpdir } from "node:os";
 import { chromium } from "playwright-core";
 
@@ -25,6 +27,20 @@ export function startCluster(count, ...settings) {
   );
   process.env.CHRONIK_BOOTSTRAP = nodes.map((node) => node.kafka).join(",");
   return nodes;
+}
+
+/** A reverse proxy that asks for `login`, passes it on, removes `/kafka` and rewrites Host. Resolves to its port. */
+export function startProxy(upstream, login) {
+  const proxy = createServer((from, to) => {
+    if (from.headers.authorization !== `Basic ${btoa(login)}`)
+      return to.writeHead(401, { "WWW-Authenticate": 'Basic realm="proxy"' }).end();
+    if (!from.url.startsWith("/kafka")) return to.writeHead(404).end();
+    const target = new URL(upstream + from.url.replace(/^\/kafka\/?/, "/"));
+    const options = { method: from.method, headers: { ...from.headers, host: target.host }, rejectUnauthorized: false };
+    const onward = request(target, options, (answer) => answer.pipe(to.writeHead(answer.statusCode, answer.headers)));
+    from.pipe(onward.on("error", () => to.destroy()));
+  });
+  return new Promise((done) => proxy.listen(0, "127.0.0.1", () => done(proxy.unref().address().port)));
 }
 
 process.on("exit", () => {

@@ -4,7 +4,7 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
-import java.net.InetAddress;
+import io.chronik.server.http.Request.Client;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +34,10 @@ enum Anonymous {
         return clients.isWildcard() || (http != null && clients.host().equals(http.host()));
     }
 
-    boolean admits(InetAddress from) {
-        return this == EVERYBODY || (this == FROM_THIS_MACHINE && from.isLoopbackAddress());
+    /// A trusted proxy counts as this machine: the operator has put it there to let others in.
+    boolean admits(Client client) {
+        return this == EVERYBODY
+                || (this == FROM_THIS_MACHINE
+                        && (client.isForwarded() || client.address().isLoopbackAddress()));
     }
 }

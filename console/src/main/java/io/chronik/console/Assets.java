@@ -1,7 +1,14 @@
 package io.chronik.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.server.http.AdminHttp.Content;
+import java.io.IOException;
 import java.io.InputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -23,15 +30,31 @@ final class Assets {
             Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
     private static final Pattern NAME = Pattern.compile("(?:[a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
 
+    private static final String INDEX = "index.html";
+
     /// Nothing comes from elsewhere, goes elsewhere or frames the page, and no text becomes markup.
     private static final Map<String, String> HEADERS = Map.of(
             "Content-security-policy",
-            "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
-                    + " require-trusted-types-for 'script'",
+            "default-src 'self'; script-src 'self' '" + inlineScriptHash() + "'; base-uri 'none'; form-action 'none';"
+                    + " frame-ancestors 'none'; require-trusted-types-for 'script'",
             "Referrer-policy",
             "same-origin");
 
     private Assets() {}
+
+    private static String inlineScriptHash() {
+        try (InputStream in = requireNonNull(Assets.class.getResourceAsStream(INDEX))) {
+            String script = new String(in.readAllBytes(), UTF_8).replaceFirst("(?s).*?<script>(.*?)</script>.*", "$1");
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(script.getBytes(UTF_8));
+            return "sha256-" + Base64.getEncoder().encodeToString(hash);
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw new IllegalStateException("cannot read " + INDEX, e);
+        }
+    }
+
+    static Content index() {
+        return find(INDEX).orElseThrow();
+    }
 
     static Optional<Content> find(String name) {
         Matcher known = NAME.matcher(name);

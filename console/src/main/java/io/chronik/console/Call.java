@@ -30,8 +30,7 @@ record Call(Request request, JsonObject given, Supplier<Clients> clients) {
 
     static JsonObject given(Request request, Map<String, String> inPath) {
         Map<String, Optional<String>> all = new HashMap<>(body(request).fields());
-        for (String pair :
-                requireNonNullElse(request.target().getRawQuery(), "").split("&", -1)) {
+        for (String pair : request.query().split("&", -1)) {
             String[] parts = pair.split("=", 2);
             if (parts.length == 2)
                 all.put(URLDecoder.decode(parts[0], UTF_8), Optional.of(URLDecoder.decode(parts[1], UTF_8)));

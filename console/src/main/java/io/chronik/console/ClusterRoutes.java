@@ -50,7 +50,7 @@ record ClusterRoutes(Inside inside) {
 
     List<Route> routes() {
         return List.of(
-                Route.of("GET /v1/overview", Route.Kind.READS, this::overview),
+                Route.of("GET /v1/overview", Route.Kind.STATUS, this::overview),
                 Route.of("GET /v1/nodes", Route.Kind.READS, this::nodes),
                 Route.of("PUT /v1/nodes/{node}/drain", Route.Kind.CHANGES, ClusterRoutes::drain),
                 Route.of("DELETE /v1/nodes/{node}/drain", Route.Kind.CHANGES, ClusterRoutes::endDrain));
@@ -59,8 +59,7 @@ record ClusterRoutes(Inside inside) {
     private Object overview(Call call) {
         // What a node knows that is cut off from the others is old.
         Optional<String> obstacle = inside.obstacle().get();
-        if (obstacle.isPresent())
-            return Map.of("health", Verdict.atRisk("this node serves no clients: " + obstacle.get()));
+        if (obstacle.isPresent()) return new NotReady(inside.config().nodeId(), obstacle.get()).overview();
         Members members = Members.of(call.admin());
         PartitionHealth partitions = PartitionHealth.of(call.admin());
         boolean may = call.mayOnCluster().contains(AclOperation.DESCRIBE);

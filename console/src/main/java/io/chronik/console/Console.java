@@ -1,45 +1,69 @@
 package io.chronik.console;
 
-import static java.util.Objects.requireNonNullElse;
-
 import io.chronik.server.Inside;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.http.AdminHttp;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.Request;
 import io.chronik.server.http.Site;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The console of a node. It costs nothing until somebody comes.
-public final class Console implements Site {
+/// The console of a node, from the moment its HTTP port is open. It costs nothing until somebody comes.
+public final class Console {
     static final String SETTING = "chronik.console";
 
-    private final Inside node;
+    private static final String ASSETS = "/console/";
+
+    private final int nodeId;
+    private @Nullable Inside node;
     private @Nullable Api api;
 
-    private Console(Inside node) {
-        this.node = node;
+    private Console(int nodeId) {
+        this.nodeId = nodeId;
     }
 
     /// Empty where it is turned off.
-    public static Optional<Console> of(Inside node) {
-        return node.config()
-                .settings()
+    public static Optional<Console> of(NodeConfig config) {
+        return config.settings()
                 .text(SETTING)
                 .filter(mode -> !mode.equals("off"))
-                .map(_ -> new Console(node));
+                .map(_ -> new Console(config.nodeId()));
     }
 
-    @Override
-    public Optional<Content> answer(Request request, boolean isSafeHost) {
-        String path = requireNonNullElse(request.target().getRawPath(), "");
-        if (path.startsWith("/v1/")) return api().answer(request, isSafeHost);
-        if (!request.method().equals("GET") && !request.method().equals("HEAD")) return Optional.empty();
-        if (path.equals("/") && request.header("Accept").contains("text/html")) return Assets.find("index.html");
-        return path.startsWith("/console/") ? Assets.find(path.substring("/console/".length())) : Optional.empty();
+    /// Until [#onStarted], the routes only report the `obstacle` that the node is waiting for.
+    public Site site(Supplier<Optional<String>> obstacle) {
+        return (request, isSafeHost) -> request.path().startsWith("/v1/")
+                ? route(request, isSafeHost, obstacle)
+                : asset(request)
+                        .map(file -> request.isRead() ? file : Content.allowing(request, AdminHttp.READ_METHODS));
     }
 
-    private synchronized Api api() {
-        if (api == null) api = new Api(node);
+    public synchronized void onStarted(Inside started) {
+        node = started;
+    }
+
+    private Optional<Content> route(Request request, boolean isSafeHost, Supplier<Optional<String>> obstacle) {
+        Api routes = api();
+        if (routes != null) return routes.answer(request, isSafeHost);
+        if (request.path().startsWith("/v1/metadata/")) return Optional.empty(); // The node's own.
+        NotReady notReady = new NotReady(nodeId, obstacle.get().orElse("starting"));
+        boolean isOverview = request.isRead() && request.path().equals("/v1/overview");
+        return Optional.of(isOverview ? notReady.overview() : notReady.rejection());
+    }
+
+    private static Optional<Content> asset(Request request) {
+        String path = request.path();
+        if (path.equals("/")
+                && request.header("Accept").toLowerCase(Locale.ROOT).contains("text/html"))
+            return Optional.of(Assets.index());
+        return path.startsWith(ASSETS) ? Assets.find(path.substring(ASSETS.length())) : Optional.empty();
+    }
+
+    private synchronized @Nullable Api api() {
+        if (api == null && node != null) api = new Api(node);
         return api;
     }
 }

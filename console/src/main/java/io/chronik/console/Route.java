@@ -14,6 +14,8 @@ record Route(String method, List<String> segments, Kind kind, Function<Call, Obj
     enum Kind {
         /// Needs no login.
         OPEN,
+        /// Reads, and is served also while the node is not ready.
+        STATUS,
         READS,
         /// Refused where the console is read-only.
         CHANGES

@@ -14,34 +14,42 @@ export function setToken(token) {
   news.dispatchEvent(new Event("session"));
 }
 
-/** A browser would take a name of dots for a step in the path. */
+/** A browser would take a name of dots for a step in the path, and proxies decode what is percent-encoded there. */
 export const pathOf = (kind, name, rest = "") =>
-  /^\.{0,2}$/.test(name) ? `${kind}s/-${rest}?${kind}=${name}` : `${kind}s/${encodeURIComponent(name)}${rest}`;
+  /^(?!\.{1,2}$)[\w.-]+$/.test(name)
+    ? `${kind}s/${name}${rest}`
+    : `${kind}s/-${rest}?${kind}=${encodeURIComponent(name)}`;
 
-export const addressOf = (path) => new URL(`v1/${path}`, location.href).href;
+export const addressOf = (path) => `${location.origin}${location.pathname}v1/${path}`;
 
 const failure = (status, message) => Object.assign(new Error(message), { status });
 
 /** Whether asking again may help. */
 export const passes = (error) => error.status >= 429;
 
+/** The node's own errors are JSON. Anything else comes from a proxy. */
+async function failureOf(answer) {
+  const said = await answer.json().catch(() => null);
+  if (said?.error) return failure(said.needsLogin ? 401 : answer.status, String(said.error));
+  const reason = answer.status === 413 ? "accepts no request of this size" : `answers with status ${answer.status}`;
+  return failure(answer.status, `The proxy or node at ${location.host} ${reason}`);
+}
+
 export async function request(method, path, { body, signal, as = "json" } = {}) {
   const token = sessionStorage.getItem(TOKEN);
   const gone = () => Promise.reject(failure(503, `The node at ${location.host} does not answer`));
   const answer = await fetch(addressOf(path), {
     method,
-    headers: {
-      ...(token && { Authorization: `Bearer ${token}` }),
-      ...(body && { "Content-Type": "application/json" }),
-    },
+    // Authorization is left to the browser, which may need it for a proxy.
+    headers: { "Chronik-Session": token ?? "none", ...(body && { "Content-Type": "application/json" }) },
     body: body && JSON.stringify(body),
-    signal: AbortSignal.any([AbortSignal.timeout(PATIENCE_MS), signal].filter(Boolean)),
+    // A download takes as long as the network needs.
+    signal: AbortSignal.any([as !== "blob" && AbortSignal.timeout(PATIENCE_MS), signal].filter(Boolean)),
   }).catch(gone);
   if (answer.ok) return answer[as]().catch(gone);
-  if (answer.status === 401 && token) setToken(null);
-  if (answer.status === 413) throw failure(413, "This is more than the 4 MiB that the console takes");
-  const said = await answer.json().catch(() => null);
-  throw said ? failure(answer.status, said.error) : failure(503, `The node at ${location.host} is not ready`);
+  const error = await failureOf(answer);
+  if (error.status === 401 && token) setToken(null);
+  throw error;
 }
 
 export async function change(method, path, body) {

@@ -1,6 +1,6 @@
 // The frame around all pages: navigation, keys, theme, and who is there.
 import { request, setToken, useData, useNews } from "./api.js";
-import { oneLine } from "./format.js";
+import { oneLine, setCommandSession } from "./format.js";
 import { Dialog, Opener } from "./forms.js";
 import { Group } from "./pages/group.js";
 import { Groups } from "./pages/groups.js";
@@ -84,6 +84,7 @@ const Frame = view(() => {
     query,
   } = usePlace();
   const session = useData("session", { once: true });
+  setCommandSession(session.data);
   const section = SECTIONS.find((each) => each.path === first);
   const page = (name === undefined ? section?.all : section?.one) ?? (() => h1("There is no such page"));
   useLayoutEffect(() => {

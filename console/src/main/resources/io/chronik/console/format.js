@@ -51,8 +51,28 @@ export const shell = (...words) =>
     .map(quoted)
     .join(" ");
 
-/** `chronik VERB NAME OPTIONS`; a name that looks like an option, or like a file of options, stays a name. */
+let session = {};
+
+/** Commands go to the cluster that `GET /v1/session` describes. */
+export function setCommandSession(current) {
+  session = current ?? {};
+}
+
+function connection() {
+  const { bootstrap, commandConfig } = session.commands ?? {};
+  const config = commandConfig && `--command-config "\${CHRONIK_COMMAND_CONFIG:-${commandConfig}}"`;
+  return [shell("-b", bootstrap ?? "HOST:PORT"), config].filter(Boolean).join(" ");
+}
+
+/** `chronik VERB CLUSTER NAME OPTIONS`; a name that looks like an option, or like a file of options, stays a name. */
 export function chronik(verb, name, ...options) {
   const word = name?.replace(/^@/, "@@");
-  return `chronik ${verb} ${word?.startsWith("-") ? shell(...options, "--", word) : shell(word, ...options)}`.trim();
+  const rest = word?.startsWith("-") ? shell(...options, "--", word) : shell(word, ...options);
+  return `chronik ${verb} ${connection()} ${rest}`.trim();
+}
+
+/** A request by the same user, for whose password curl asks. Below a path prefix the certificate is a proxy's. */
+export function curl(...words) {
+  const caFile = location.pathname === "/" && session.commands?.caFile;
+  return shell("curl", caFile && ["--cacert", caFile], session.user && ["-u", session.user], ...words);
 }

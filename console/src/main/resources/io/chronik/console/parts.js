@@ -87,4 +87,8 @@ export const Copy = view(({ text, what }) => {
 });
 
 /** The command that does the same. */
-export const Command = (text) => div({ class: "command" }, pre(text), Copy({ text, what: "the command" }));
+export const Command = (text) => [
+  div({ class: "command" }, pre(text), Copy({ text, what: "the command" })),
+  text.includes("${CHRONIK_COMMAND_CONFIG") &&
+    Soft("The file after --command-config holds your TLS and SASL settings, as properties of a Kafka client."),
+];

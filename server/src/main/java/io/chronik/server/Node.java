@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.metadata.security.TokenSecret;
 import io.chronik.server.api.Apis;
 import io.chronik.server.config.HostPort;
+import io.chronik.server.config.HttpConfig;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.controller.DirectControllerChannel;
@@ -46,6 +47,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -94,11 +97,20 @@ public final class Node implements AutoCloseable {
     /// With something that stands before the requests of all clients, such as the faults that a test asks for.
     public static Node start(
             NodeConfig config, Consumer<Throwable> onFatal, UnaryOperator<RequestHandler> beforeRequests) {
+        return start(config, onFatal, beforeRequests, _ -> Site.NONE);
+    }
+
+    /// HTTP serves `site` too, from before the node is ready. The site is given what the node is waiting for.
+    public static Node start(
+            NodeConfig config,
+            Consumer<Throwable> onFatal,
+            UnaryOperator<RequestHandler> beforeRequests,
+            Function<Supplier<Optional<String>>, Site> site) {
         Map<String, Integer> ports = StartChecks.freePorts(config);
         StartChecks.dataDirectory(config);
         Node node = new Node(config, ports, onFatal, beforeRequests);
         try {
-            node.open();
+            node.open(site.apply(node.readiness::obstacle));
             return node;
         } catch (Exception failure) {
             node.close();
@@ -124,13 +136,7 @@ public final class Node implements AutoCloseable {
         return requireNonNull(inside);
     }
 
-    /// From now on HTTP serves `site` too, unless it is off.
-    public void show(Site site) {
-        AdminHttp served = http;
-        if (served != null) served.show(site);
-    }
-
-    private void open() throws Exception {
+    private void open(Site site) throws Exception {
         config.notices().forEach(notice -> LOG.atInfo().log(notice));
         NodeState state = new NodeState(config);
         NodeMetrics metrics = new NodeMetrics(state);
@@ -140,6 +146,7 @@ public final class Node implements AutoCloseable {
             tls = NodeTls.open(config, strands, metrics.certificates());
             // Before all that takes time, and the last to close: who watches the process sees what it waits for.
             serveHttp(new NodePages(state, metrics, readiness, failed::get), tls.http(), metrics.network());
+            if (http != null) http.show(site);
         } finally {
             parts.opened(strands);
         }
@@ -313,8 +320,8 @@ public final class Node implements AutoCloseable {
         if (bind == null) return;
         InetSocketAddress address = ListenerAddresses.toBind(bind, bind.port());
         boolean reachable = address.isUnresolved() || !address.getAddress().isLoopbackAddress();
-        http = parts.opened(AdminHttp.start(
-                address, tls, listener, config.settings().list("chronik.http.hosts"), pages.routes(reachable)));
+        http = parts.opened(
+                AdminHttp.start(address, tls, listener, HttpConfig.of(config.settings()), pages.routes(reachable)));
     }
 
     private NetSettings netSettings() {

@@ -14,12 +14,14 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.deputy.Deputy;
+import io.chronik.server.http.Site;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ public final class NodeProcess {
     private final PrintWriter out;
     private final Consumer<Inside> seeding;
     private final boolean hasDemo;
+    private final Optional<Console> console;
     /// For the shutdown hook, which also runs when a start has failed.
     private volatile boolean starting = true;
 
@@ -44,6 +47,7 @@ public final class NodeProcess {
         this.hasDemo = hasDemo;
         this.config = config;
         this.out = out;
+        this.console = Console.of(config);
     }
 
     /// All of a start and of a stop, in a process that goes on: for the archive of classes.
@@ -75,8 +79,7 @@ public final class NodeProcess {
     }
 
     private void open(Node started, long startedNs) {
-        Optional<Console> console = Console.of(started.inside());
-        console.ifPresent(started::show);
+        console.ifPresent(pages -> pages.onStarted(started.inside()));
         seeding.accept(started.inside());
         if (hasDemo) {
             Deputy anybody = new Deputy(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "chronik");
@@ -117,7 +120,11 @@ public final class NodeProcess {
 
     private Node start() {
         try {
-            Node started = Node.start(config, _ -> end());
+            Node started = Node.start(
+                    config,
+                    _ -> end(),
+                    UnaryOperator.identity(),
+                    obstacle -> console.map(pages -> pages.site(obstacle)).orElse(Site.NONE));
             node = started;
             return started;
         } catch (StartFailure failure) {

@@ -33,7 +33,7 @@ export const Groups = view(({ query }) =>
         {
           empty: query.filter
             ? "No name contains that."
-            : "There is no group that you may see. This makes one: chronik consume TOPIC -g GROUP",
+            : `There is no group that you may see. This makes one: ${chronik("consume", "TOPIC", "-g", "GROUP")}`,
         },
       ),
       Pager(total, query),

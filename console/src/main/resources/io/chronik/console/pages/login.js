@@ -1,4 +1,5 @@
 import { request, setToken } from "../api.js";
+import { chronik } from "../format.js";
 import { Field, Form, useFields, useWork } from "../forms.js";
 import { Button, Command, Row, Soft } from "../parts.js";
 import { tags, view } from "../view.js";
@@ -18,6 +19,6 @@ export const Login = view(({ without }) => {
     work.problem,
     Row(button({ class: "main", disabled: work.busy }, "Log in"), without && Button("Go on without a name", without)),
     Soft("This gives the administrator a password:"),
-    Command("chronik security user set admin"),
+    Command(chronik("security user set", "admin")),
   );
 });

@@ -1,5 +1,5 @@
 import { addressOf, pathOf, request } from "../api.js";
-import { bytes, chronik, count, oneLine, shell, some, time } from "../format.js";
+import { bytes, chronik, count, curl, oneLine, some, time } from "../format.js";
 import { Check, Choice, Field, Form, needs, useFields, useWork } from "../forms.js";
 import { Button, Command, Notice, Row, Stack, Table, Toned } from "../parts.js";
 import { read, READINGS } from "../payload.js";
@@ -38,9 +38,8 @@ function termsOf({ from, at, partition, filter, isolation, cursor, back, limit =
   });
 }
 
-function commandOf(name, terms, user) {
-  if (terms.filter || terms.cursor)
-    return shell("curl", user && ["-u", user], addressOf(withQuery(pathOf("topic", name, "/records"), terms)));
+function commandOf(name, terms) {
+  if (terms.filter || terms.cursor) return curl(addressOf(withQuery(pathOf("topic", name, "/records"), terms)));
   const from = { newest: [`-${terms.limit}`, "-e"], end: ["end"] }[terms.from] ?? [terms.from, "-n", terms.limit, "-e"];
   return chronik(
     "consume",
@@ -216,7 +215,7 @@ export const Messages = view(({ name, query, session, topic }) => {
         onRow: (record) => getSelection().isCollapsed && go(opened(record)),
       },
     ),
-    Command(commandOf(name, terms, session.user)),
+    Command(commandOf(name, terms)),
     query.do === "record" && Record({ name, query, writing: needs(session, "WRITE", topic.may) }),
   );
 });

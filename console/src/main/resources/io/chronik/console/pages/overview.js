@@ -52,7 +52,7 @@ export const Overview = view(() => {
       Behind(groups.data?.groups),
       data.history &&
         data.topics === 0 &&
-        Notice("soft", "There are no topics yet. ", code("chronik demo"), " makes some to look at."),
+        Notice("soft", "There are no topics yet. ", code(chronik("demo")), " makes some to look at."),
       data.history &&
         div(
           { class: "cards" },

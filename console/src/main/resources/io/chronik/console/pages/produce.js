@@ -1,5 +1,5 @@
 import { addressOf, change, pathOf } from "../api.js";
-import { chronik, shell } from "../format.js";
+import { chronik, curl, shell } from "../format.js";
 import { Action, Check, Choice, Dialog, Field, useFields } from "../forms.js";
 import { Button, Loaded, Notice, Row } from "../parts.js";
 import { href } from "../place.js";
@@ -27,8 +27,7 @@ function commandOf(name, body) {
     /^.+$/.test(body.value ?? "") &&
     body.keyEncoding === "text" &&
     [body, ...body.headers].every((each) => each.valueEncoding === "text");
-  if (!isLine)
-    return shell("curl", "--json", isShort ? json : "@record.json", addressOf(pathOf("topic", name, "/records")));
+  if (!isLine) return curl("--json", isShort ? json : "@record.json", addressOf(pathOf("topic", name, "/records")));
   const options = [
     body.key && `--key=${body.key}`,
     body.partition && ["-p", body.partition],

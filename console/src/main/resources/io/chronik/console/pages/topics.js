@@ -72,7 +72,7 @@ export const Topics = view(({ query, session }) => {
         {
           empty: filter
             ? "No name contains that."
-            : "There is no topic that you may see. Create one, or run: chronik demo",
+            : `There is no topic that you may see. Create one, or run: ${chronik("demo")}`,
         },
       ),
       Pager(total, query),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.cli.Chronik;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Clients;
+import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.Pages;
@@ -36,8 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleRoutesTest {
     private final Path directory = TempDirs.create("chronik-it-console");
-    private final NodeProcess node =
-            Nodes.quick(NodeProcess.in(directory.resolve("open"))).set("group.min.session.timeout.ms", "100");
+    private final NodeProcess node = Nodes.quick(NodeProcess.in(directory.resolve("open")))
+            .set("group.min.session.timeout.ms", "100")
+            .set("chronik.http.trusted.proxies", "127.0.0.0/8");
     private final Http http = Http.of(node);
 
     @BeforeAll
@@ -192,7 +194,9 @@ class ConsoleRoutesTest {
         "Origin, null, 403",
         "Sec-Fetch-Site, cross-site, 403",
         "Sec-Fetch-Site, same-site, 403",
-        "Content-Type, text/plain, 415"
+        "Content-Type, text/plain, 415",
+        "Content-Type, application/jsonp, 415",
+        "If-Match, \"tag\", 412"
     })
     void otherSitesChangeNothing(String header, String value, int status) {
         assertThat(http.with(header, value)
@@ -200,6 +204,60 @@ class ConsoleRoutesTest {
                         .status())
                 .isEqualTo(status);
         assertThat(http.ask("GET", "topics/forged", "").status()).isEqualTo(404);
+    }
+
+    @Test
+    void anOpenClusterWorksBehindAProxyThatPassesItsOwnPasswordOn() {
+        Http proxied = http.with("Authorization", "Basic b3BzOnB3")
+                .with("X-Forwarded-For", "203.0.113.7")
+                .with("X-Forwarded-Proto", "https")
+                .with("X-Forwarded-Host", "ops.example")
+                .with("Content-Type", "Application/JSON ; charset=UTF-8");
+
+        assertThat(proxied.get("session").at("/commands/bootstrap").asString()).isEqualTo(node.bootstrap());
+        proxied.with("Origin", "https://ops.example")
+                .ask("POST", "topics", "{'topic':'proxied'}")
+                .json();
+        assertThat(proxied.with("Origin", "http://ops.example")
+                        .ask("DELETE", "topics/proxied", "")
+                        .status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void aNodeThatWaitsForItsClusterSaysSo() {
+        int absent = Ports.free(2);
+        try (NodeProcess waiting = Nodes.quick(NodeProcess.in(directory.resolve("waiting")))) {
+            var _ = waiting.arguments("--join", "127.0.0.1:" + absent).launch();
+            Http early = Http.of(waiting);
+
+            ClusterProcess.await("the reason").ignoreExceptions().untilAsserted(() -> {
+                Http.Answer answer = early.ask("GET", "topics", "");
+                assertThat(answer.body()).contains("is not ready", ":" + absent);
+                assertThat(answer.status()).isEqualTo(503);
+                assertThat(answer.headers().firstValue("Retry-After")).isPresent();
+            });
+            assertThat(early.get("overview").at("/health/status").asString()).isEqualTo("at risk");
+            assertThat(Pages.get(waiting.httpAddress(), "/console/app.js").statusCode())
+                    .isEqualTo(200);
+            waiting.kill();
+        }
+    }
+
+    @Test
+    void theCommandLineTakesTheSameFilters() {
+        http.ask("POST", "topics", "{'topic':'cities'}").json();
+        for (String city : List.of("Bern", "Z\\u00fcrich"))
+            http.ask("POST", "topics/cities/records", "{'value':{'city':'" + city + "'}}")
+                    .json();
+        List<String> command = new ArrayList<>(NodeProcess.chronik());
+        command.addAll(List.of("consume", "cities", "-e", "-f", "%o", "-b", node.bootstrap()));
+        command.add("--filter=/Z.rich/ OR city=Bern");
+
+        Command.Result result = Command.run(Duration.ofMinutes(2), command);
+
+        assertThat(result.out()).isEqualTo("1");
+        assertThat(result.err()).contains("Try: /Z.rich/ OR value.city=Bern");
     }
 
     @Test
@@ -227,7 +285,7 @@ class ConsoleRoutesTest {
                 "POST topics { | 400 | no JSON",
                 "POST topics {'topic':'metrics'} | 409 | exists",
                 "PATCH topics/metrics {'configs':{'retention.ms':'x'}} | 400 | retention.ms",
-                "PUT topics | 405 | GET, POST",
+                "PUT topics | 405 | GET, HEAD, POST, OPTIONS",
                 "GET groups/none | 404 | no group none",
                 "PUT nodes/9/drain | 400 | no node 9"
             })
@@ -255,8 +313,9 @@ class ConsoleRoutesTest {
 
     @Test
     void downloadsThatStandStillKeepNobodyFromSearching() throws IOException {
-        http.ask("POST", "topics", "{'topic':'slow'}").json();
-        http.ask("POST", "topics/slow/records", "{'value':'" + "x".repeat(900_000) + "'}")
+        http.ask("POST", "topics", "{'topic':'slow','configs':{'max.message.bytes':4000000}}")
+                .json();
+        http.ask("POST", "topics/slow/records", "{'value':'" + "x".repeat(3_000_000) + "'}")
                 .json();
         List<Socket> visitors = new ArrayList<>();
         try {
@@ -317,6 +376,7 @@ class ConsoleRoutesTest {
         try (NodeProcess guarded = NodeProcess.in(directory.resolve("guarded"))
                 .arguments("--seed", seed.toString())
                 .set("chronik.console", "read-only")
+                .set("chronik.http.trusted.proxies", "127.0.0.1")
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .set("super.users", "User:ann")
                 .set("advertised.listeners", "PLAINTEXT://127.0.0.1:" + Ports.free(1))
@@ -346,6 +406,20 @@ class ConsoleRoutesTest {
             Http bob = nobody.with(
                     "Authorization", "Basic " + Base64.getEncoder().encodeToString("bob:other".getBytes(UTF_8)));
             assertThat(bob.ask("GET", "topics/seeded/records", "").status()).isEqualTo(403);
+            Http remoteBob = bob.with("X-Forwarded-For", "203.0.113.7");
+            assertThat(remoteBob.ask("GET", "topics", "").body()).contains("https only");
+            assertThat(remoteBob
+                            .with("X-Forwarded-Proto", "https")
+                            .ask("GET", "topics/seeded", "")
+                            .status())
+                    .isEqualTo(403);
+            ClusterProcess.await("the audit log")
+                    .until(() -> guarded.logLines().stream()
+                            .anyMatch(line -> line.contains("denied") && line.contains("203.0.113.7")));
+            Http pageBehindProxy =
+                    nobody.with("Authorization", "Basic b3BzOnB3").with("Chronik-Session", "none");
+            assertThat(pageBehindProxy.get("session").get("login").asString()).isEqualTo("required");
+            assertThat(pageBehindProxy.ask("GET", "topics", "").body()).contains("needsLogin");
             assertThat(Pattern.compile("\\| `(POST|PUT|PATCH|DELETE) /v1/(\\S+)`")
                             .matcher(Files.readString(Path.of("../docs/console.md")))
                             .results()

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.it.node.NodeProcess;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,7 +19,7 @@ record Http(String address, List<String> headers) {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    record Answer(int status, String body) {
+    record Answer(int status, String body, HttpHeaders headers) {
         JsonNode json() {
             assertThat(status).as(body).isEqualTo(200);
             return JsonMapper.shared().readTree(body);
@@ -29,7 +31,9 @@ record Http(String address, List<String> headers) {
     }
 
     Http with(String header, String value) {
-        return new Http(address, List.of(header, value));
+        return new Http(
+                address,
+                Stream.concat(headers.stream(), Stream.of(header, value)).toList());
     }
 
     JsonNode get(String path) {
@@ -42,9 +46,9 @@ record Http(String address, List<String> headers) {
                 .timeout(Duration.ofSeconds(40))
                 .header("Content-Type", "application/json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
-        if (!headers.isEmpty()) request.setHeader(headers.get(0), headers.get(1));
+        for (int i = 0; i < headers.size(); i += 2) request.setHeader(headers.get(i), headers.get(i + 1));
         HttpResponse<String> answer = CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .join();
-        return new Answer(answer.statusCode(), answer.body());
+        return new Answer(answer.statusCode(), answer.body(), answer.headers());
     }
 }

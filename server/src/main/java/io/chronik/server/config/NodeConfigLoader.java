@@ -69,6 +69,7 @@ public final class NodeConfigLoader {
             if (problems.isEmpty()) CoordinatorRules.check(settings, problems);
             return settings;
         });
+        rules.follow(_ -> HttpConfig.of(settings));
         Storage storage = rules.follow(problems -> storage(settings, problems));
         rules.follow(problems -> {
             if (cluster != null && storage != null && rules.isSet(ZooKeeperRules.CONNECT))

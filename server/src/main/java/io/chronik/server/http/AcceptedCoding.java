@@ -1,23 +1,28 @@
 package io.chronik.server.http;
 
-import java.util.List;
-import java.util.Locale;
+import io.netty.handler.codec.http.HttpHeaders;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Reads `Accept-Encoding` (RFC 9110, 12.5.3).
+/// Reads `Accept-Encoding` (RFC 9110, section 12.5.3).
 final class AcceptedCoding {
+    private static final Pattern CODING =
+            Pattern.compile("(?:x-)?([^\\s;]+)(?:\\s*;\\s*q\\s*=\\s*([01](?:\\.[0-9]*)?))?");
+
     private AcceptedCoding() {}
 
-    /// Whether the client asks for gzip. `headers` are the header's lines.
-    static boolean gzip(List<String> headers) {
-        for (String each : String.join(",", headers).toLowerCase(Locale.ROOT).split(",", -1)) {
-            String[] parts = each.split(";", 2);
-            String coding = parts[0].strip();
-            if (coding.equals("gzip") || coding.equals("x-gzip")) return parts.length == 1 || !isZero(parts[1]);
-        }
-        return false;
-    }
-
-    private static boolean isZero(String weight) {
-        return weight.strip().matches("q\\s*=\\s*0(\\.0*)?");
+    /// Whether to send gzip: the client prefers it for a body that `isWorthCompressing`, or accepts nothing else.
+    static boolean gzip(HttpHeaders headers, boolean isWorthCompressing) {
+        Map<String, Double> weights = new HashMap<>();
+        RequestHead.elements(headers, "Accept-Encoding")
+                .map(CODING::matcher)
+                .filter(Matcher::matches)
+                .forEach(coding -> weights.put(
+                        coding.group(1), coding.group(2) == null ? 1 : Double.parseDouble(coding.group(2))));
+        double gzip = weights.getOrDefault("gzip", weights.getOrDefault("*", 0.0));
+        double identity = weights.getOrDefault("identity", weights.getOrDefault("*", Double.MIN_VALUE));
+        return gzip > 0 && (identity == 0 || (isWorthCompressing && gzip >= identity));
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.server.http;
 
+import io.chronik.admin.Json;
+import io.chronik.server.config.HttpConfig;
 import io.chronik.server.net.BindFailure;
 import io.chronik.server.net.Encryption;
 import io.chronik.server.net.NetListener;
@@ -10,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /// name was pointed here (DNS rebinding) reads nothing of them. Tells no internals when something fails.
 public final class AdminHttp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AdminHttp.class);
+
+    /// The methods of a page that can only be read.
+    public static final String READ_METHODS = "GET, HEAD, OPTIONS";
 
     /// What a path shows.
     @FunctionalInterface
@@ -60,8 +66,25 @@ public final class AdminHttp implements AutoCloseable {
             return new Content(200, type, true, Map.of(), body);
         }
 
-        Content with(String header, String value) {
-            return new Content(status, type, large, Map.of(header, value), body);
+        /// JSON for a `path` of the API, otherwise text.
+        public static Content error(String path, int status, String reason) {
+            return path.contains("/v1/")
+                    ? small(status, "application/json", Json.line(Map.of("error", reason)) + "\n")
+                    : text(status, reason + "\n");
+        }
+
+        /// The response to OPTIONS, or to a method that is not among those `allowed`.
+        public static Content allowing(Request request, String allowed) {
+            return (request.method().equals("OPTIONS")
+                            ? text(204, "")
+                            : error(request.path(), 405, "this path takes " + allowed))
+                    .with("Allow", allowed);
+        }
+
+        public Content with(String header, String value) {
+            Map<String, String> all = new TreeMap<>(headers);
+            all.put(header, value);
+            return new Content(status, type, large, all, body);
         }
 
         private static Content small(int status, String type, String text) {
@@ -71,30 +94,33 @@ public final class AdminHttp implements AutoCloseable {
 
     private final HttpPort port;
     private final HostCheck hosts;
+    private final TrustedProxies proxies;
+    private final String pathPrefix;
     private final Routes routes;
     private volatile PageRights rights = PageRights.EVERYBODY;
     private volatile Site site = Site.NONE;
 
     private AdminHttp(
-            InetSocketAddress address, Encryption encryption, NetListener metrics, HostCheck hosts, Routes routes)
+            InetSocketAddress address, Encryption encryption, NetListener metrics, HttpConfig config, Routes routes)
             throws BindFailure {
-        this.hosts = hosts;
+        List<String> names = new ArrayList<>(config.hosts());
+        names.add(address.getHostString());
+        this.hosts = new HostCheck(names);
+        this.proxies = new TrustedProxies(config.trustedProxies());
+        this.pathPrefix = config.pathPrefix();
         this.routes = routes;
         this.port = HttpPort.open(address, HttpPort.Limits.DEFAULTS, encryption, metrics, this::content);
     }
 
-    /// Binds and serves at once. `routes` by path; `/` lists them. `extraHosts` are names that clients of guarded pages
-    /// may use, beside the loopback's and that of `address`. Port 0 takes a free one.
+    /// Binds and serves at once. `routes` by path; `/` lists them. Port 0 takes a free one.
     public static AdminHttp start(
             InetSocketAddress address,
             Encryption encryption,
             NetListener metrics,
-            List<String> extraHosts,
+            HttpConfig config,
             Map<String, Route> routes)
             throws BindFailure {
-        List<String> hosts = new ArrayList<>(extraHosts);
-        hosts.add(address.getHostString());
-        return new AdminHttp(address, encryption, metrics, new HostCheck(hosts), new Routes(routes));
+        return new AdminHttp(address, encryption, metrics, config, new Routes(routes));
     }
 
     /// From now on, pages that are for who has the right are shown to nobody else.
@@ -111,20 +137,55 @@ public final class AdminHttp implements AutoCloseable {
         return port.address();
     }
 
-    private Content content(Request request) {
-        boolean isSafeHost = hosts.allows(request.headers().get("Host"));
-        return site.answer(request, isSafeHost).orElseGet(() -> own(request, isSafeHost));
+    private Content content(Request received) {
+        if (received.path().equals("*")) return Content.allowing(received, RequestHead.METHODS);
+        Request request;
+        try {
+            request = new Request(
+                    received.method(),
+                    withoutPrefix(received.path()),
+                    received.query(),
+                    received.headers(),
+                    received.body(),
+                    proxies.client(received.client(), received.headers()));
+        } catch (RejectedRequest rejection) {
+            return rejection.content(received.path());
+        }
+        // A trusted proxy decides for itself under which names it serves.
+        boolean isSafeHost =
+                request.client().isForwarded() || hosts.allows(request.client().host());
+        Content content = site.answer(request, isSafeHost).orElseGet(() -> own(request, isSafeHost));
+        if (request.path().equals("/")) content = content.with("Vary", "Accept");
+        return request.isRead() && content.status() == 200 ? conditional(request, content) : content;
+    }
+
+    /// A proxy that removes `/kafka` and adds `/` makes `//v1` of `/kafka/v1`.
+    private String withoutPrefix(String path) {
+        boolean hasPrefix = (path + "/").startsWith(pathPrefix + "/");
+        return ("/" + path.substring(hasPrefix ? pathPrefix.length() : 0)).replaceFirst("^/+", "/");
+    }
+
+    /// RFC 9110, section 13.2.2.
+    private static Content conditional(Request request, Content content) {
+        if (!request.failsIfMatch() && !request.failsIfNoneMatch()) return content;
+        content.body().release();
+        return request.failsIfMatch()
+                ? Content.error(request.path(), 412, "If-Match fails: this resource has no entity tag")
+                : new Content(304, content.type(), content.large(), content.headers(), _ -> {});
     }
 
     private Content own(Request request, boolean isSafeHost) {
-        if (!request.method().equals("GET") && !request.method().equals("HEAD"))
-            return Content.text(405, "only GET and HEAD\n").with("Allow", "GET, HEAD");
-        String path = request.target().getPath();
-        if ("/".equals(path)) return Content.text(200, "Chronik\n\n" + String.join("\n", routes.paths()) + "\n");
-        Route route = path == null ? null : routes.find(path);
-        if (route == null) return Content.text(404, "not found; there are " + String.join(", ", routes.paths()) + "\n");
-        if (route.guarded() && !isSafeHost)
-            return Content.text(403, "this page is not served under this host name; ask for an address or localhost\n");
+        String path = request.path();
+        Route route = routes.find(path);
+        if (route == null && !path.equals("/"))
+            return Content.error(
+                    path,
+                    404,
+                    "not found; there are " + String.join(", ", routes.paths())
+                            + ". Behind a proxy that passes a path prefix on, set " + HttpConfig.PATH_PREFIX);
+        if (!request.isRead()) return Content.allowing(request, READ_METHODS);
+        if (route == null) return Content.text(200, "Chronik\n\n" + String.join("\n", routes.paths()) + "\n");
+        if (route.guarded() && !isSafeHost) return Content.text(403, HostCheck.REJECTION + "\n");
         try {
             if (!route.restricted()) return route.page().content();
             return switch (rights.of(path, Visitor.of(request))) {
@@ -133,7 +194,7 @@ public final class AdminHttp implements AutoCloseable {
                     Content.text(401, "this page is for users who may describe the cluster\n")
                             .with("Www-authenticate", "Basic realm=\"Chronik\", charset=\"UTF-8\"");
                 case REFUSED -> Content.text(403, "this user may not describe the cluster\n");
-                case NOT_PRIVATE -> Content.text(403, "passwords are taken over https only, or from this machine\n");
+                case NOT_PRIVATE -> Content.text(403, Visitor.NOT_PRIVATE + "\n");
             };
         } catch (IOException | RuntimeException e) {
             LOG.atError().addKeyValue("path", path).setCause(e).log("HTTP page failed");

@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.HttpResponse;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -18,10 +19,17 @@ final class BodyStream extends OutputStream {
     private static final int FIRST_BYTES = 1024;
 
     private final Channel to;
+    private final Runnable onSent;
     private ByteBuf piece = Unpooled.buffer(FIRST_BYTES);
 
-    BodyStream(Channel to) {
+    /// `onSent` runs each time the client has taken a piece.
+    BodyStream(Channel to, Runnable onSent) {
         this.to = to;
+        this.onSent = onSent;
+    }
+
+    void begin(HttpResponse head) {
+        var _ = to.write(head);
     }
 
     @Override
@@ -53,7 +61,7 @@ final class BodyStream extends OutputStream {
         await(to.writeAndFlush(new DefaultLastHttpContent(piece)));
     }
 
-    private static void await(ChannelFuture sent) throws IOException {
+    private void await(ChannelFuture sent) throws IOException {
         try {
             sent.await();
         } catch (InterruptedException closing) {
@@ -61,5 +69,6 @@ final class BodyStream extends OutputStream {
             throw new InterruptedIOException("the port closes");
         }
         if (!sent.isSuccess()) throw new IOException("the client did not take its answer", sent.cause());
+        onSent.run();
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.server.http;
 
+import io.chronik.server.config.HttpConfig;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +11,12 @@ import org.jspecify.annotations.Nullable;
 /// Which Host headers are answered where a page is guarded. A web page can make a browser ask us under the page's own
 /// name, never under an address or a loopback name; so addresses, loopback names and configured names are safe, other
 /// names are not.
-final class HostCheck {
+public final class HostCheck {
+    public static final String REJECTION =
+            "this page is not served under this host name; use an address, add the name to "
+                    + HttpConfig.HOSTS + ", or add the proxy to " + HttpConfig.TRUSTED_PROXIES
+                    + " and let it send X-Forwarded-For";
+
     private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     private static final Pattern IPV6 = Pattern.compile("\\[[0-9a-f:.]+(%[^]]*)?]");
     /// With or without a port: some clients leave the brackets out, and no name has a colon.

@@ -2,266 +2,226 @@ package io.chronik.server.http;
 
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.HttpPort.Limits;
-import io.chronik.server.http.HttpPort.Pages;
-import io.chronik.server.net.Encryption;
+import io.chronik.server.http.HttpPort.Shared;
 import io.chronik.server.net.Encryption.Mode;
-import io.chronik.server.net.TlsRefusals;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelPipeline;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.CodecException;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpRequest;
-import io.netty.handler.codec.http.FullHttpMessage;
-import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.flow.FlowControlHandler;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.concurrent.Executor;
+import java.util.ArrayDeque;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The requests of one client, on its event loop: one at a time, so that answers come in their order. Answers
-/// are made and sent by a virtual thread each, because pages may block.
-final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+/// The requests of one client, on its event loop: one at a time, so that responses keep their order. Each response is
+/// made and sent by a virtual thread, because pages may block.
+///
+///     IDLE -> RECEIVING -> RESPONDING -> IDLE, or CLOSING after the last response
+final class HttpConnection extends ChannelInboundHandlerAdapter implements InputGate.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
-    private static final int MAX_LINE_BYTES = 8 * 1024;
-    private static final int MAX_HEADERS_BYTES = 16 * 1024;
-    private static final int MAX_CHUNK_BYTES = 8 * 1024;
-    /// Of any request. A POST that says its length may have more, up to the second, on few connections at once.
-    private static final int SMALL_BODY_BYTES = 64 * 1024;
 
-    private static final int MAX_BODY_BYTES = 4 << 20;
-    /// For who has not said what it speaks.
+    /// Stands for a request whose first line has not been read.
     private static final HttpRequest NONE = new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, "/");
 
+    private enum State {
+        IDLE,
+        RECEIVING,
+        RESPONDING,
+        CLOSING
+    }
+
     private final SocketChannel channel;
+    private final Shared port;
     private final Limits limits;
-    private final Encryption encryption;
-    private final TlsRefusals refusals;
-    private final Pages pages;
-    private final Executor threads;
-    private final Semaphore largeBodies;
-    private boolean hasLargeBody;
+    private final InputGate gate = new InputGate(this);
+    private final RequestBody body;
 
-    private @Nullable Future<?> end;
-    /// Nothing of the next request is there.
-    private boolean isIdle;
-    private boolean isAnswering;
-    /// The last answer was given.
-    private boolean isLeaving;
-    /// The client says no more.
-    private boolean isInputOver;
+    /// What the decoder has produced from the rest of a slice while a request is answered.
+    private final ArrayDeque<Object> decoded = new ArrayDeque<>();
 
-    HttpConnection(
-            SocketChannel channel,
-            Limits limits,
-            Encryption encryption,
-            TlsRefusals refusals,
-            Pages pages,
-            Executor threads,
-            Semaphore largeBodies) {
-        this.largeBodies = largeBodies;
+    private State state = State.IDLE;
+    private boolean isFirstByte = true;
+    private boolean isAdmitted;
+    private HttpRequest request = NONE;
+    private @Nullable RequestHead head;
+    private @Nullable Future<?> timer;
+    private volatile long lastSentNs;
+
+    HttpConnection(SocketChannel channel, Shared port) {
         this.channel = channel;
-        this.limits = limits;
-        this.encryption = encryption;
-        this.refusals = refusals;
-        this.pages = pages;
-        this.threads = threads;
+        this.port = port;
+        this.limits = port.limits();
+        this.body = new RequestBody(port.bodyBytes());
     }
 
     void begin() {
-        within(limits.requestMs());
-        channel.closeFuture().addListener(_ -> {
-            cancelEnd();
-            endLargeBody();
-        });
-        channel.pipeline()
-                .addLast(new Bytes())
-                .addLast(new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADERS_BYTES, MAX_CHUNK_BYTES))
-                .addLast(new FlowControlHandler()) // Holds back what follows a request until that is answered.
-                .addLast(new Bodies())
-                .addLast(this);
+        after(limits.requestMs(), this::onRequestTimeout);
+        channel.pipeline().addLast(gate, new RequestDecoder(), new HttpResponseEncoder(), this);
     }
 
-    /// Whatever is under way then ends, also when the client does not read.
-    private void within(long ms) {
-        cancelEnd();
-        end = channel.eventLoop().schedule(this::close, ms, TimeUnit.MILLISECONDS);
+    @Override
+    public boolean onBytes(byte first) {
+        if (state == State.CLOSING) return false;
+        if (state == State.IDLE && !isFirstByte) after(limits.requestMs(), this::onRequestTimeout);
+        state = State.RECEIVING;
+        if (!isFirstByte) return true;
+        isFirstByte = false;
+        // Among others a TLS hello, on a port without TLS.
+        boolean isBinary = first < ' ' && first != '\r' && first != '\n';
+        if (lacksTls()) reject(plaintextRejection());
+        else if (isBinary) reject(new RejectedRequest(400, "this port speaks HTTP"));
+        return state == State.RECEIVING;
     }
 
-    private void close() {
-        var _ = channel.close();
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        decoded.add(message);
+        receive();
     }
 
-    private void cancelEnd() {
-        if (end != null) end.cancel(false);
-    }
-
-    /// What arrives, before it is taken for HTTP.
-    private final class Bytes extends ChannelInboundHandlerAdapter {
-        private boolean isFirst = true;
-
-        @Override
-        public void channelRead(ChannelHandlerContext context, Object message) {
-            ByteBuf bytes = (ByteBuf) message;
-            if (isIdle) {
-                isIdle = false;
-                within(limits.requestMs());
-            }
-            boolean wasFirst = isFirst;
-            isFirst = false;
-            if (isLeaving) bytes.release();
-            else if (wasFirst && isPlainInVain()) {
-                bytes.release();
-                refusePlain(NONE);
-            } else if (wasFirst && isNoText(bytes.getByte(bytes.readerIndex()))) {
-                bytes.release();
-                refuse(NONE, 400, "this port speaks HTTP");
-            } else context.fireChannelRead(bytes);
-        }
-
-        /// Among others a TLS hello, where there is no TLS.
-        private static boolean isNoText(byte first) {
-            return first < ' ' && first != '\r' && first != '\n';
-        }
-    }
-
-    /// Puts the pieces of a request together.
-    private final class Bodies extends HttpObjectAggregator {
-        Bodies() {
-            super(MAX_BODY_BYTES, true);
-        }
-
-        @Override
-        protected boolean isContentLengthInvalid(HttpMessage start, int most) {
-            if (!super.isContentLengthInvalid(start, SMALL_BODY_BYTES)) return false;
-            boolean may = ((HttpRequest) start).method().equals(HttpMethod.POST)
-                    && !super.isContentLengthInvalid(start, most);
-            hasLargeBody = hasLargeBody || (may && largeBodies.tryAcquire());
-            return !hasLargeBody;
-        }
-
-        /// Who waits to be told to go on is not asked the question above.
-        @Override
-        protected Object newContinueResponse(HttpMessage start, int most, ChannelPipeline pipeline) {
-            return super.newContinueResponse(start, isContentLengthInvalid(start, most) ? 0 : most, pipeline);
-        }
-
-        @Override
-        protected void aggregate(FullHttpMessage whole, HttpContent piece) throws Exception {
-            super.aggregate(whole, piece);
-            if (whole.content().readableBytes() > SMALL_BODY_BYTES && !hasLargeBody && !isLeaving) {
-                isLeaving = true;
-                handleOversizedMessage(ctx(), whole);
+    private void receive() {
+        while (state != State.RESPONDING && !decoded.isEmpty()) {
+            Object message = decoded.remove();
+            try {
+                if (state == State.CLOSING) continue;
+                if (message instanceof HttpRequest start) onHead(start);
+                if (message instanceof HttpContent piece) onContent(piece);
+            } catch (RejectedRequest rejection) {
+                reject(rejection);
+            } finally {
+                ReferenceCountUtil.release(message);
             }
         }
+    }
 
-        @Override
-        protected void handleOversizedMessage(ChannelHandlerContext context, HttpMessage oversized) {
-            refuse((HttpRequest) oversized, 413, "the body is too large");
+    private void onHead(HttpRequest start) throws RejectedRequest {
+        if (state == State.IDLE) after(limits.requestMs(), this::onRequestTimeout);
+        state = State.RECEIVING;
+        request = start;
+        if (lacksTls()) throw plaintextRejection();
+        RequestHead checked = RequestHead.of(start);
+        if (checked.needsTls() && !isEncrypted())
+            throw new RejectedRequest(421, "an https URI cannot be requested over a connection without TLS");
+        isAdmitted = isAdmitted || port.connections().tryAcquire();
+        if (!isAdmitted)
+            throw new RejectedRequest(
+                    503,
+                    "this node is busy: it serves at most " + limits.connections() + " HTTP connections; try again");
+        body.reserve(HttpUtil.getContentLength(start, 0L));
+        head = checked;
+        if (checked.expectsContinue()) {
+            var _ = channel.writeAndFlush(
+                    new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
     }
 
-    private void endLargeBody() {
-        if (hasLargeBody) largeBodies.release();
-        hasLargeBody = false;
+    private void onContent(HttpContent piece) throws RejectedRequest {
+        if (piece.decoderResult().isFailure())
+            throw RequestDecoder.rejection(piece.decoderResult().cause(), true);
+        body.append(piece.content());
+        if (!(piece instanceof LastHttpContent) || head == null) return;
+        Request whole = new Request(
+                request.method().name(),
+                head.path(),
+                head.query(),
+                request.headers(),
+                body.content(),
+                new Request.Client(channel.remoteAddress().getAddress(), isEncrypted(), head.host(), false));
+        boolean isLast = request.protocolVersion().equals(HttpVersion.HTTP_1_0) || !HttpUtil.isKeepAlive(request);
+        respond(() -> port.pages().answer(whole), isLast);
     }
 
     private boolean isEncrypted() {
         return channel.pipeline().get(SslHandler.class) != null;
     }
 
-    private boolean isPlainInVain() {
-        return encryption.mode() == Mode.REQUIRED && !isEncrypted();
+    private boolean lacksTls() {
+        return port.encryption().mode() == Mode.REQUIRED && !isEncrypted();
+    }
+
+    private RejectedRequest plaintextRejection() {
+        port.refusals()
+                .add(
+                        channel.remoteAddress().getAddress(),
+                        "the client speaks HTTP without TLS, and this port takes nothing else");
+        return new RejectedRequest(400, "this port takes https only");
+    }
+
+    private void onRequestTimeout() {
+        if (state != State.RECEIVING) close();
+        else
+            reject(new RejectedRequest(
+                    408, "the request did not arrive within the limit of " + limits.requestMs() + " ms"));
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        isIdle = false;
-        if (isLeaving) return;
-        HttpVersion version = request.protocolVersion();
-        if (isPlainInVain()) refusePlain(request);
-        else if (request.decoderResult().isFailure()) refuse(request, 400, "this is no HTTP request");
-        else if (!version.equals(HttpVersion.HTTP_1_1) && !version.equals(HttpVersion.HTTP_1_0))
-            refuse(request, 400, "only HTTP/1.1 and HTTP/1.0 are spoken here");
-        else {
-            URI target;
-            try {
-                target = new URI(request.uri());
-            } catch (URISyntaxException wrong) {
-                refuse(request, 400, "bad address in the request line");
-                return;
-            }
-            Request asked = new Request(
-                    request.method().name(),
-                    target,
-                    request.headers(),
-                    ByteBuffer.wrap(ByteBufUtil.getBytes(request.content())),
-                    channel.remoteAddress().getAddress(),
-                    isEncrypted());
-            boolean isLast = version.equals(HttpVersion.HTTP_1_0) || !HttpUtil.isKeepAlive(request);
-            answer(request, () -> pages.answer(asked), isLast);
-        }
+    public void onEndOfInput() {
+        if (head != null && state == State.RECEIVING)
+            reject(new RejectedRequest(400, "the connection was closed before the end of the request body"));
+        else close();
     }
 
-    private void refusePlain(HttpRequest request) {
-        refusals.add(
-                channel.remoteAddress().getAddress(),
-                "the client speaks HTTP without TLS, and this port takes nothing else");
-        refuse(request, 400, "this port takes https only");
+    /// The connection ends with the response, because the start of the next request is unknown.
+    private void reject(RejectedRequest rejection) {
+        String target = request.uri();
+        body.clear();
+        respond(() -> rejection.content(target), true);
     }
 
-    private void refuse(HttpRequest request, int status, String reason) {
-        answer(request, () -> Content.text(status, reason + "\n"), true);
-    }
-
-    private void answer(HttpRequest request, Supplier<Content> content, boolean isLast) {
-        isAnswering = true;
-        channel.config().setAutoRead(false);
-        within(limits.answerMs());
+    private void respond(Supplier<Content> content, boolean isLast) {
+        HttpRequest answered = request;
+        state = State.RESPONDING;
+        request = NONE;
+        head = null;
+        gate.pause();
+        lastSentNs = System.nanoTime();
+        watchResponse(answered);
         try {
-            threads.execute(() -> send(request, content, isLast));
+            port.threads().execute(() -> send(answered, content, isLast));
         } catch (RejectedExecutionException closing) {
             close();
         }
     }
 
+    /// A response may take as long as its client keeps reading.
+    private void watchResponse(HttpRequest answered) {
+        long leftMs = limits.stallMs() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastSentNs);
+        if (leftMs > 0) after(leftMs, () -> watchResponse(answered));
+        else abort(answered);
+    }
+
     /// On a thread of its own.
-    private void send(HttpRequest request, Supplier<Content> content, boolean isLast) {
-        Runnable then = this::close;
+    private void send(HttpRequest answered, Supplier<Content> content, boolean isLast) {
+        Runnable then = () -> abort(answered);
         try {
             Content page = content.get();
             try {
-                Reply.send(page, request, isLast, Instant.now(), channel);
+                BodyStream stream = new BodyStream(channel, () -> lastSentNs = System.nanoTime());
+                Reply.send(page, answered, isLast, Instant.now(), stream);
             } finally {
                 page.body().release();
             }
-            then = isLast ? this::leave : this::takeNext;
+            then = isLast ? this::closeOutput : this::takeNext;
         } catch (IOException e) {
             LOG.atDebug().setCause(e).log("HTTP client went away");
         } catch (RuntimeException e) {
@@ -272,37 +232,52 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private void takeNext() {
-        endLargeBody();
-        isAnswering = false;
-        isIdle = true;
-        within(limits.idleMs());
-        channel.config().setAutoRead(true); // It may be there already, and is then being answered.
-        if (isInputOver && !isAnswering) close();
+        if (state == State.CLOSING) return;
+        body.clear();
+        state = State.IDLE;
+        after(limits.idleMs(), this::close);
+        receive();
+        if (state != State.RESPONDING) gate.resume();
     }
 
-    /// A connection that is closed while the client still sends takes the answer with it: the client closes
-    /// first.
-    private void leave() {
-        isAnswering = false;
-        isLeaving = true;
-        if (isInputOver) {
-            close();
-            return;
-        }
-        within(limits.requestMs());
-        channel.config().setAutoRead(true);
+    /// Closing while the client still sends could destroy the response, so the client closes first (RFC 9112, 9.6).
+    private void closeOutput() {
+        if (state == State.CLOSING) return;
+        body.clear();
+        state = State.CLOSING;
+        after(limits.requestMs(), this::close);
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        ChannelFuture said = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
-        said.addListener(_ -> {
+        ChannelFuture sent = tls == null ? channel.newSucceededFuture() : tls.closeOutbound();
+        sent.addListener(_ -> {
             var _ = channel.shutdownOutput();
         });
+        receive();
+        gate.resume();
+    }
+
+    /// Without chunks, only a reset tells the client, often a proxy, that the body is incomplete.
+    private void abort(HttpRequest answered) {
+        if (channel.isOpen() && answered.protocolVersion().equals(HttpVersion.HTTP_1_0))
+            channel.config().setSoLinger(0);
+        close();
+    }
+
+    private void close() {
+        var _ = channel.close();
+    }
+
+    private void after(long delayMs, Runnable action) {
+        if (timer != null) timer.cancel(false);
+        timer = channel.eventLoop().schedule(action, delayMs, TimeUnit.MILLISECONDS);
     }
 
     @Override
-    public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (!(event instanceof ChannelInputShutdownEvent)) return;
-        isInputOver = true;
-        if (!isAnswering) close();
+    public void handlerRemoved(ChannelHandlerContext context) {
+        state = State.CLOSING;
+        receive();
+        body.clear();
+        if (timer != null) timer.cancel(false);
+        if (isAdmitted) port.connections().release();
     }
 
     @Override

@@ -7,27 +7,38 @@ import io.chronik.server.net.NetListener;
 import io.chronik.server.net.OtherPort;
 import io.chronik.server.net.TlsRefusals;
 import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /// A port that speaks HTTP, within TLS or plain: the first byte of a connection tells. Connections are
-/// bounded, and so is the time that a request and its answer may take.
+/// bounded, and so is the time that a request may take and that a response may stall.
 final class HttpPort implements AutoCloseable {
     /// What is shown to whom; does not throw.
     interface Pages {
         Content answer(Request request);
     }
 
-    /// @param requestMs for a request to be there, with the handshake before it
-    /// @param answerMs for the client to take the answer
+    /// @param connections that are served; a few more are accepted, to be told so
+    /// @param requestMs for a request to arrive, including the handshake before it
+    /// @param stallMs for a response to make progress
     /// @param idleMs between requests
-    record Limits(int connections, long requestMs, long answerMs, long idleMs) {
+    record Limits(int connections, long requestMs, long stallMs, long idleMs) {
         static final Limits DEFAULTS = new Limits(200, 10_000, 60_000, 30_000);
     }
 
+    /// What the connections of a port have in common.
+    record Shared(
+            Limits limits,
+            Encryption encryption,
+            TlsRefusals refusals,
+            Pages pages,
+            Executor threads,
+            Semaphore connections,
+            Semaphore bodyBytes) {}
+
     private static final String LISTENER = "HTTP";
-    private static final int LARGE_BODIES = 4;
 
     private final OtherPort port;
     private final ExecutorService threads;
@@ -43,15 +54,21 @@ final class HttpPort implements AutoCloseable {
             throws BindFailure {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         TlsRefusals refusals = new TlsRefusals(LISTENER, metrics);
-        Semaphore largeBodies = new Semaphore(LARGE_BODIES);
+        Shared shared = new Shared(
+                limits,
+                encryption,
+                refusals,
+                pages,
+                threads,
+                new Semaphore(limits.connections),
+                new Semaphore(RequestBody.SHARED_BYTES));
         OtherPort port = OtherPort.open(
                 LISTENER,
                 address,
-                new OtherPort.Limits(limits.connections, limits.requestMs),
+                new OtherPort.Limits(limits.connections + Math.ceilDiv(limits.connections, 4), limits.requestMs),
                 encryption,
                 refusals,
-                connection -> new HttpConnection(connection, limits, encryption, refusals, pages, threads, largeBodies)
-                        .begin());
+                connection -> new HttpConnection(connection, shared).begin());
         return new HttpPort(port, threads);
     }
 

@@ -1,7 +1,6 @@
 package io.chronik.server.http;
 
 import io.chronik.server.http.AdminHttp.Content;
-import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -20,29 +19,33 @@ import java.util.zip.GZIPOutputStream;
 /// HTTP/1.0 sees the end of a page by the end of the connection.
 final class Reply {
     private static final int GZIP_BUFFER_BYTES = 8192;
+    private static final int RETRY_AFTER_S = 1;
 
     private Reply() {}
 
     /// Blocks until the client has taken it; not for an event loop. `isLast`: the connection ends then.
-    static void send(Content content, HttpRequest request, boolean isLast, Instant now, Channel to) throws IOException {
-        boolean isHead = request.method().equals(HttpMethod.HEAD);
-        boolean gzip = content.large() && AcceptedCoding.gzip(request.headers().getAll("Accept-Encoding"));
-        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(content.status()));
+    static void send(Content content, HttpRequest request, boolean isLast, Instant now, BodyStream to)
+            throws IOException {
+        int status = content.status();
+        boolean hasContent = status != 204 && status != 304;
+        boolean sendsBody = hasContent && !request.method().equals(HttpMethod.HEAD);
+        boolean gzip = hasContent && AcceptedCoding.gzip(request.headers(), content.large());
+        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
         HttpHeaders headers = head.headers();
         if (gzip) headers.set("Content-encoding", "gzip");
         if (isLast) headers.set("Connection", "close");
         headers.set("Date", date(now));
+        if (status == 429 || status == 503) headers.set("Retry-after", RETRY_AFTER_S);
         for (Map.Entry<String, String> own : content.headers().entrySet()) headers.set(own.getKey(), own.getValue());
-        if (!isHead && request.protocolVersion().equals(HttpVersion.HTTP_1_1))
+        if (sendsBody && request.protocolVersion().equals(HttpVersion.HTTP_1_1))
             headers.set("Transfer-encoding", "chunked");
-        headers.set("Content-type", content.type());
-        if (content.large()) headers.set("Vary", "Accept-Encoding");
+        if (hasContent) headers.set("Content-type", content.type());
+        if (content.large() || gzip) headers.add("Vary", "Accept-Encoding");
         headers.set("X-content-type-options", "nosniff");
         headers.set("Cache-control", "no-store");
-        var _ = to.write(head);
-        BodyStream body = new BodyStream(to);
-        if (!isHead) write(content, gzip, body);
-        body.end();
+        to.begin(head);
+        if (sendsBody) write(content, gzip, to);
+        to.end();
     }
 
     /// HTTP wants two digits for the day. Not by a pattern, nor by Netty: both look up how the day's language

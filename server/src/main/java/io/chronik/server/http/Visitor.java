@@ -1,5 +1,6 @@
 package io.chronik.server.http;
 
+import io.chronik.server.config.HttpConfig;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param login the name and password that came along (`Authorization: Basic`), not looked at yet
 public record Visitor(
         InetAddress from, boolean isPrivate, @Nullable Login login) {
+    public static final String NOT_PRIVATE = "passwords are taken over https only, or from the node's own machine;"
+            + " a proxy that terminates TLS must be in " + HttpConfig.TRUSTED_PROXIES + " and send X-Forwarded-Proto";
+
     private static final String BASIC = "basic ";
 
     public record Login(String user, String password) {
@@ -21,8 +25,8 @@ public record Visitor(
     }
 
     public static Visitor of(Request request) {
-        InetAddress from = request.from();
-        boolean isPrivate = request.isEncrypted() || from.isLoopbackAddress();
+        InetAddress from = request.client().address();
+        boolean isPrivate = request.client().isEncrypted() || from.isLoopbackAddress();
         return new Visitor(from, isPrivate, login(request.headers().get("Authorization")));
     }
 

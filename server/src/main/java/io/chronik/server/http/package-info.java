@@ -1,4 +1,6 @@
-/// Seeing inside: /metrics, /livez, /readyz, /v1/metadata/digest.
+/// The HTTP port: /metrics, /livez, /readyz, /v1/metadata/digest, and the console as a `Site`.
+///
+/// `HttpConnection` turns bytes into requests; `AdminHttp` finds the client behind a proxy, and the page.
 @NullMarked
 package io.chronik.server.http;
 

@@ -78,6 +78,7 @@ public final class OtherPort implements AutoCloseable {
                                 tooMany.line()
                                         .addKeyValue("listener", name)
                                         .addKeyValue("peer", peer.getAddress().getHostAddress())
+                                        .addKeyValue("limit", max)
                                         .log("connection refused: too many");
                             var _ = connection.close();
                             return;

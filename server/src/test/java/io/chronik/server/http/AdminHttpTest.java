@@ -3,12 +3,14 @@ package io.chronik.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.server.config.HttpConfig;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.AdminHttp.Health;
 import io.chronik.server.http.AdminHttp.Page;
 import io.chronik.server.net.BindFailure;
 import io.chronik.server.net.Encryption;
 import io.chronik.server.net.NetListener;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class AdminHttpTest {
     private static final byte[] METRICS = "m 1\n".getBytes(StandardCharsets.US_ASCII);
+    private static final HttpConfig CONFIG = new HttpConfig(List.of("chronik.example"), List.of(), "");
 
     private final AtomicReference<Health> health = new AtomicReference<>(new Health(true, "ok"));
     private AdminHttp http;
@@ -46,7 +49,7 @@ class AdminHttpTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Encryption.NONE,
                 NetListener.NONE,
-                List.of("chronik.example"),
+                CONFIG,
                 pages);
     }
 
@@ -132,11 +135,17 @@ class AdminHttpTest {
 
     @Test
     void onlyWhoNamesGzipAndDoesNotRefuseItGetsIt() {
-        for (String asks : List.of("gzip", "deflate, GZIP;q=0.5", "br;q=1.0,x-gzip"))
-            assertThat(AcceptedCoding.gzip(List.of(asks))).as(asks).isTrue();
-        for (String refuses : List.of("", "identity", "gzip;q=0", "gzip; q=0.000", "deflate"))
-            assertThat(AcceptedCoding.gzip(List.of(refuses))).as(refuses).isFalse();
-        assertThat(AcceptedCoding.gzip(List.of())).isFalse();
+        for (String asks : List.of("gzip", "deflate, GZIP;q=0.5", "br;q=1.0,x-gzip", "*"))
+            assertThat(gzip(asks, true)).as(asks).isTrue();
+        for (String refuses :
+                List.of("", "identity", "gzip;q=0", "gzip; q=0.000", "deflate", "*, gzip;q=0", "gzip;q=0.1, identity"))
+            assertThat(gzip(refuses, true)).as(refuses).isFalse();
+        assertThat(gzip("gzip", false)).isFalse();
+        assertThat(gzip("gzip, identity;q=0", false)).isTrue();
+    }
+
+    private static boolean gzip(String accepted, boolean isLarge) {
+        return AcceptedCoding.gzip(new DefaultHttpHeaders().add("Accept-Encoding", accepted), isLarge);
     }
 
     @Test
@@ -147,7 +156,7 @@ class AdminHttpTest {
 
     @Test
     void nothingButReadingIsAllowed() throws Exception {
-        for (String method : List.of("POST", "PUT", "DELETE", "OPTIONS", "TRACE"))
+        for (String method : List.of("POST", "PUT", "DELETE", "TRACE"))
             assertThat(ask(method + " /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
                     .startsWith("HTTP/1.1 405")
                     .contains("Allow: GET, HEAD");
@@ -178,8 +187,7 @@ class AdminHttpTest {
 
     @Test
     void aTakenPortIsNamed() {
-        assertThatThrownBy(
-                        () -> AdminHttp.start(http.address(), Encryption.NONE, NetListener.NONE, List.of(), Map.of()))
+        assertThatThrownBy(() -> AdminHttp.start(http.address(), Encryption.NONE, NetListener.NONE, CONFIG, Map.of()))
                 .isInstanceOf(BindFailure.class)
                 .hasMessageContaining("(listener HTTP): the port is in use");
     }

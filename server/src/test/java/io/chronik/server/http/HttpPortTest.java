@@ -1,6 +1,7 @@
 package io.chronik.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -21,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -41,7 +43,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class HttpPortTest {
     private static final long LONG_MS = 600_000;
     private static final long SHORT_MS = 50;
-    private static final String ONCE = "GET / HTTP/1.1\r\nConnection: close\r\n\r\n";
+    private static final String ONCE = "GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+    private static final String AGAIN = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
     private static final byte[] MEBIBYTE = new byte[1 << 20];
     private static final Body ENDLESS = out -> {
         while (true) out.write(MEBIBYTE);
@@ -128,15 +131,15 @@ class HttpPortTest {
     void whoDoesNotAskInTimeIsCutOff() throws IOException {
         open(new Limits(9, SHORT_MS, LONG_MS, LONG_MS), _ -> {});
         assertThat(rest(connect(""))).isEmpty();
-        assertThat(rest(connect("GET / HTTP/1.1\r\nHost:"))).isEmpty();
+        await().untilAsserted(() -> assertThat(rest(connect("GET / HTTP/1.1\r\nHost:")))
+                .startsWith("HTTP/1.1 408")
+                .contains("limit of 50 ms"));
     }
 
     @Test
     void anIdleConnectionEnds() throws IOException {
         open(new Limits(9, LONG_MS, LONG_MS, SHORT_MS), _ -> {});
-        assertThat(rest(connect("GET / HTTP/1.1\r\n\r\n")))
-                .startsWith("HTTP/1.1 200")
-                .endsWith("\r\n0\r\n\r\n");
+        assertThat(rest(connect(AGAIN))).startsWith("HTTP/1.1 200").endsWith("\r\n0\r\n\r\n");
     }
 
     @Test
@@ -149,7 +152,7 @@ class HttpPortTest {
                 cut.countDown();
             }
         });
-        try (Socket _ = connect("GET / HTTP/1.1\r\n\r\n")) {
+        try (Socket _ = connect(AGAIN)) {
             cut.await();
         }
     }
@@ -176,9 +179,9 @@ class HttpPortTest {
     @Test
     void oneTooManyIsTurnedAwayUntilAnotherHasGone() throws IOException {
         open(new Limits(1, LONG_MS, LONG_MS, LONG_MS), _ -> {});
-        try (Socket first = connect("GET / HTTP/1.1\r\n\r\n")) {
+        try (Socket first = connect(AGAIN)) {
             assertThat(first.getInputStream().read()).isEqualTo('H');
-            assertThat(rest(connect(""))).isEmpty();
+            assertThat(rest(connect(AGAIN))).startsWith("HTTP/1.1 503").contains("Retry-after: 1", "at most 1 HTTP");
             first.getOutputStream().write(ONCE.getBytes(StandardCharsets.US_ASCII));
             assertThat(rest(first)).contains("HTTP/1.1 200");
         }
@@ -191,7 +194,7 @@ class HttpPortTest {
             out.write(MEBIBYTE);
             throw new IllegalStateException("broken");
         });
-        assertThat(rest(connect("GET / HTTP/1.1\r\n\r\n"))).doesNotEndWith("\r\n0\r\n\r\n");
+        assertThat(rest(connect(AGAIN))).doesNotEndWith("\r\n0\r\n\r\n");
     }
 
     @Test
@@ -201,9 +204,39 @@ class HttpPortTest {
         assertThat(rest(post(5_000_000))).startsWith("HTTP/1.1 413").endsWith("\r\n0\r\n\r\n");
     }
 
+    @Test
+    void aNodeThatIsBusyWithOtherBodiesDoesNotCallTheNextTooLarge() throws IOException {
+        open(new Limits(9, LONG_MS, LONG_MS, LONG_MS), _ -> {});
+        List<Socket> stalled = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            stalled.add(
+                    connect("POST / HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: 4194304\r\n\r\n"));
+            assertThat(stalled.getLast().getInputStream().readNBytes(12))
+                    .asString()
+                    .isEqualTo("HTTP/1.1 100");
+        }
+
+        assertThat(rest(post(100_000))).startsWith("HTTP/1.1 503").contains("busy", "16 MiB", "Retry-after");
+        assertThat(rest(post(1_000))).startsWith("HTTP/1.1 200");
+
+        for (Socket socket : stalled) socket.close();
+        await().until(() -> rest(post(4 << 20)).startsWith("HTTP/1.1 200"));
+    }
+
+    @Test
+    void aResponseThatBreaksOffIsResetWhereNoChunkCanSaySo() throws IOException {
+        open(Limits.DEFAULTS, out -> {
+            out.write(MEBIBYTE);
+            throw new IOException("broken");
+        });
+        try (Socket socket = connect("GET / HTTP/1.0\r\n\r\n")) {
+            assertThatThrownBy(socket.getInputStream()::readAllBytes).isInstanceOf(SocketException.class);
+        }
+    }
+
     private Socket post(int length) throws IOException {
-        return connect(
-                "POST / HTTP/1.1\r\nConnection: close\r\nContent-Length: " + length + "\r\n\r\n" + "y".repeat(length));
+        return connect("POST / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + length + "\r\n\r\n"
+                + "y".repeat(length));
     }
 
     /// Each is long enough to be sent in pieces.
@@ -214,7 +247,7 @@ class HttpPortTest {
             String letter = "uvwxyz".substring(asked.get(), asked.incrementAndGet());
             out.write(letter.repeat(300_000).getBytes(StandardCharsets.US_ASCII));
         });
-        assertThat(rest(connect("GET / HTTP/1.1\r\n\r\n".repeat(4) + "HEAD / HTTP/1.1\r\n\r\n" + ONCE))
+        assertThat(rest(connect(AGAIN.repeat(4) + AGAIN.replace("GET", "HEAD") + ONCE))
                         .replaceAll("(?s)HTTP/1.1 200.*?\r\n\r\n", "|")
                         .replaceAll("[0-9a-f]+\r\n|\r\n", "")
                         .replaceAll("([u-z])\\1+", "$1"))
@@ -224,9 +257,9 @@ class HttpPortTest {
     @Test
     void whoSaysNoMoreIsAnswered() throws IOException {
         open(new Limits(9, LONG_MS, LONG_MS, LONG_MS), out -> out.write('x'));
-        Socket socket = connect("GET / HTTP/1.1\r\n\r\n".repeat(2));
+        Socket socket = connect(AGAIN.repeat(300));
         socket.shutdownOutput();
-        assertThat(rest(socket).split("HTTP/1.1 200", -1)).hasSize(3);
+        assertThat(rest(socket).split("HTTP/1.1 200", -1)).hasSize(301);
     }
 
     @Test
@@ -244,13 +277,11 @@ class HttpPortTest {
         for (String wrong : List.of(
                 "\0\0\0\7",
                 "GET /\r\n\r\n",
-                "GET /%zz HTTP/1.1\r\n\r\n",
-                "PRI * HTTP/2.0\r\n\r\n",
+                "GET /%zz HTTP/1.1\r\nHost: x\r\n\r\n",
                 "GET / HTTP/1.1\r\nno colon\r\n\r\n",
                 "GET / HTTP/1.1\r\nA: b\nHost: x\r\n\r\n",
                 "GET / HTTP/1.1\r\nHost : x\r\n\r\n",
-                "GET / HTTP/1.1\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n",
-                "GET /" + "a".repeat(100_000)))
+                "GET / HTTP/1.1\r\nContent-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n"))
             assertThat(rest(connect(wrong)))
                     .as(wrong.substring(0, Math.min(40, wrong.length())))
                     .startsWith("HTTP/1.1 400");
