@@ -21,7 +21,9 @@ final class Answer {
             Errors.CLUSTER_AUTHORIZATION_FAILED,
             Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
             Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED,
-            Errors.OPERATION_NOT_ATTEMPTED);
+            Errors.OPERATION_NOT_ATTEMPTED,
+            // The request did not get as far as authorizing the topic.
+            Errors.UNKNOWN_TOPIC_ID);
     /// What names an element of a list, the first that it has.
     private static final List<String> NAMES = List.of(
             "name",

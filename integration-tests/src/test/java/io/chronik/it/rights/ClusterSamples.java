@@ -2,6 +2,7 @@ package io.chronik.it.rights;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
@@ -61,6 +62,7 @@ import org.apache.kafka.common.resource.ResourceType;
 /// that it changes nothing when it is allowed.
 final class ClusterSamples {
     private static final long NOBODY = 77_777;
+    private static final int FIRST_COMMIT_BY_ID = 6;
 
     private ClusterSamples() {}
 
@@ -109,17 +111,12 @@ final class ClusterSamples {
                         (_, _) -> new EndTxnRequestData()
                                 .setTransactionalId("hidden-txn")
                                 .setProducerId(NOBODY)),
+                Sample.of(ApiKeys.TXN_OFFSET_COMMIT, (world, version) -> commit(world, version, World.TOPICS)),
                 Sample.of(
-                        ApiKeys.TXN_OFFSET_COMMIT,
-                        (_, _) -> new TxnOffsetCommitRequestData()
-                                .setTransactionalId("hidden-txn")
-                                .setGroupId("hidden-group")
-                                .setProducerId(NOBODY)
-                                .setTopics(World.TOPICS.stream()
-                                        .map(topic -> new TxnOffsetCommitRequestTopic()
-                                                .setName(topic)
-                                                .setPartitions(List.of(new TxnOffsetCommitRequestPartition())))
-                                        .toList())),
+                                ApiKeys.TXN_OFFSET_COMMIT,
+                                "of unknown ids",
+                                (world, version) -> commit(world, version, World.WITH_UNKNOWN))
+                        .from(FIRST_COMMIT_BY_ID),
                 Sample.of(
                         ApiKeys.WRITE_TXN_MARKERS,
                         (_, _) -> new WriteTxnMarkersRequestData()
@@ -133,6 +130,20 @@ final class ClusterSamples {
                         (_, _) -> new DescribeTransactionsRequestData()
                                 .setTransactionalIds(List.of("open-txn", "hidden-txn"))),
                 Sample.of(ApiKeys.LIST_TRANSACTIONS, (_, _) -> new ListTransactionsRequestData()));
+    }
+
+    private static TxnOffsetCommitRequestData commit(World world, int version, List<String> topics) {
+        boolean byId = version >= FIRST_COMMIT_BY_ID;
+        return new TxnOffsetCommitRequestData()
+                .setTransactionalId("hidden-txn")
+                .setGroupId("hidden-group")
+                .setProducerId(NOBODY)
+                .setTopics(topics.stream()
+                        .map(topic -> new TxnOffsetCommitRequestTopic()
+                                .setName(byId ? "" : topic)
+                                .setTopicId(byId ? world.id(topic) : Uuid.ZERO_UUID)
+                                .setPartitions(List.of(new TxnOffsetCommitRequestPartition())))
+                        .toList());
     }
 
     private static Stream<Sample> cluster() {

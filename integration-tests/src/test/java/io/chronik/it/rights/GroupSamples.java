@@ -93,19 +93,19 @@ final class GroupSamples {
                         (_, _) -> new ConsumerGroupDescribeRequestData()
                                 .setGroupIds(List.of("open-consumers", "hidden-consumers"))
                                 .setIncludeAuthorizedOperations(true)),
+                Sample.of(ApiKeys.OFFSET_COMMIT, (world, version) -> commit(world, version, World.TOPICS)),
                 Sample.of(
-                        ApiKeys.OFFSET_COMMIT,
-                        (world, version) -> new OffsetCommitRequestData()
-                                .setGroupId("hidden-group")
-                                .setTopics(World.TOPICS.stream()
-                                        .map(topic -> new OffsetCommitRequestTopic()
-                                                .setName(version < FIRST_COMMIT_BY_ID ? topic : "")
-                                                .setTopicId(
-                                                        version < FIRST_COMMIT_BY_ID ? Uuid.ZERO_UUID : world.id(topic))
-                                                .setPartitions(List.of(new OffsetCommitRequestPartition())))
-                                        .toList())),
-                Sample.of(ApiKeys.OFFSET_FETCH, (world, version) -> fetch(world, version, false)),
-                Sample.of(ApiKeys.OFFSET_FETCH, "of all topics", (world, version) -> fetch(world, version, true))
+                                ApiKeys.OFFSET_COMMIT,
+                                "of unknown ids",
+                                (world, version) -> commit(world, version, World.WITH_UNKNOWN))
+                        .from(FIRST_COMMIT_BY_ID),
+                Sample.of(ApiKeys.OFFSET_FETCH, (world, version) -> fetch(world, version, World.TOPICS)),
+                Sample.of(
+                                ApiKeys.OFFSET_FETCH,
+                                "of unknown ids",
+                                (world, version) -> fetch(world, version, World.WITH_UNKNOWN))
+                        .from(FIRST_FETCH_BY_ID),
+                Sample.of(ApiKeys.OFFSET_FETCH, "of all topics", (world, version) -> fetch(world, version, List.of()))
                         .from(2),
                 Sample.of(
                         ApiKeys.DELETE_GROUPS,
@@ -132,14 +132,28 @@ final class GroupSamples {
                 : request.setCoordinatorKeys(List.of("open-" + what, "hidden-" + what));
     }
 
-    private static OffsetFetchRequestData fetch(World world, int version, boolean allTopics) {
+    private static OffsetCommitRequestData commit(World world, int version, List<String> topics) {
+        boolean byId = version >= FIRST_COMMIT_BY_ID;
+        return new OffsetCommitRequestData()
+                .setGroupId("hidden-group")
+                .setTopics(topics.stream()
+                        .map(topic -> new OffsetCommitRequestTopic()
+                                .setName(byId ? "" : topic)
+                                .setTopicId(byId ? world.id(topic) : Uuid.ZERO_UUID)
+                                .setPartitions(List.of(new OffsetCommitRequestPartition())))
+                        .toList());
+    }
+
+    /// Without `topics`, it asks for all.
+    private static OffsetFetchRequestData fetch(World world, int version, List<String> topics) {
+        boolean allTopics = topics.isEmpty();
         if (version < FIRST_FETCH_OF_MANY)
             return new OffsetFetchRequestData()
                     .setGroupId("hidden-group")
                     .setTopics(
                             allTopics
                                     ? null
-                                    : World.TOPICS.stream()
+                                    : topics.stream()
                                             .map(topic -> new OffsetFetchRequestTopic()
                                                     .setName(topic)
                                                     .setPartitionIndexes(List.of(0)))
@@ -152,7 +166,7 @@ final class GroupSamples {
                                 .setTopics(
                                         allTopics
                                                 ? null
-                                                : World.TOPICS.stream()
+                                                : topics.stream()
                                                         .map(topic -> new OffsetFetchRequestTopics()
                                                                 .setName(byId ? "" : topic)
                                                                 .setTopicId(byId ? world.id(topic) : Uuid.ZERO_UUID)

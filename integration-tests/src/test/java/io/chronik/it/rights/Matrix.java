@@ -14,6 +14,7 @@ import org.apache.kafka.common.message.CreateAclsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.MessageUtil;
 
 /// Asks a broker everything in each [Scenario], and writes down what its answers say about rights, as lines:
 /// the request, its versions, what is missing, and the digest of the [Answer]. Without a line, an answer is like that
@@ -96,11 +97,29 @@ final class Matrix implements AutoCloseable {
         Map<Scenario, Integer> sent = new LinkedHashMap<>();
         for (Scenario scenario : scenarios) {
             ApiMessage request = sample.make().of(world, version);
+            if (sent.isEmpty()) requireTopicsOnTheWire(sample, version, request);
             sent.put(scenario, Objects.requireNonNull(clients.get(scenario)).send(sample.api(), version, request));
         }
         Map<String, String> answers = new LinkedHashMap<>();
         sent.forEach((scenario, id) -> answers.put(scenario.name(), answer(scenario, sample.api(), version, id)));
         return answers;
+    }
+
+    /// Kafka's serializer silently drops an ignorable field that a version does not have. A sample that loses its
+    /// topics in this way gets the same response from any broker, and compares nothing.
+    private void requireTopicsOnTheWire(Sample sample, short version, ApiMessage request) {
+        ApiMessage received = sample.api().messageType.newRequest();
+        received.read(MessageUtil.toByteBufferAccessor(request, version), version);
+        for (String topic : World.TOPICS) {
+            if (names(request, topic) && !names(received, topic))
+                throw new AssertionError(sample.title() + " v" + version + " does not carry the topic " + topic
+                        + ": name it in the field that this version has");
+        }
+    }
+
+    private boolean names(ApiMessage request, String topic) {
+        String text = request.toString();
+        return text.contains("'" + topic + "'") || text.contains(world.id(topic).toString());
     }
 
     private String answer(Scenario scenario, ApiKeys api, short version, int id) {

@@ -32,9 +32,23 @@ final class RecordSamples {
 
     static Stream<Sample> all() {
         return Stream.of(
-                Sample.of(ApiKeys.PRODUCE, (world, version) -> produce(world, version, false)),
-                Sample.of(ApiKeys.PRODUCE, "in a transaction", (world, version) -> produce(world, version, true)),
-                Sample.of(ApiKeys.FETCH, RecordSamples::fetch),
+                Sample.of(ApiKeys.PRODUCE, (world, version) -> produce(world, version, false, World.TOPICS)),
+                Sample.of(
+                                ApiKeys.PRODUCE,
+                                "of unknown ids",
+                                (world, version) -> produce(world, version, false, World.WITH_UNKNOWN))
+                        .from(13),
+                Sample.of(
+                        ApiKeys.PRODUCE,
+                        "in a transaction",
+                        (world, version) -> produce(world, version, true, World.TOPICS)),
+                Sample.of(ApiKeys.FETCH, (world, version) -> fetch(world, version, World.TOPICS)),
+                // Without the zero id: beside a denied topic, it makes Kafka fail the whole request.
+                Sample.of(
+                                ApiKeys.FETCH,
+                                "of unknown ids",
+                                (world, version) -> fetch(world, version, List.of("open", "hidden", "unknown")))
+                        .from(13),
                 Sample.of(
                         ApiKeys.LIST_OFFSETS,
                         (_, _) -> new ListOffsetsRequestData()
@@ -69,14 +83,14 @@ final class RecordSamples {
                 }));
     }
 
-    private static ProduceRequestData produce(World world, int version, boolean transactional) {
+    private static ProduceRequestData produce(World world, int version, boolean transactional, List<String> topics) {
         ProduceRequestData request =
                 new ProduceRequestData().setAcks((short) -1).setTimeoutMs(10_000);
         if (transactional) {
             request.setTransactionalId("hidden-txn");
         }
         SimpleRecord value = new SimpleRecord("value".getBytes(StandardCharsets.UTF_8));
-        for (String topic : World.TOPICS) {
+        for (String topic : topics) {
             MemoryRecords records = transactional
                     ? MemoryRecords.withTransactionalRecords(Compression.NONE, 77_777, (short) 0, 0, value)
                     : MemoryRecords.withRecords(Compression.NONE, value);
@@ -89,13 +103,13 @@ final class RecordSamples {
         return request;
     }
 
-    private static FetchRequestData fetch(World world, int version) {
+    private static FetchRequestData fetch(World world, int version, List<String> topics) {
         return new FetchRequestData()
                 .setReplicaId(-1)
                 .setMaxWaitMs(0)
                 .setMinBytes(0)
                 .setMaxBytes(1_000)
-                .setTopics(World.TOPICS.stream()
+                .setTopics(topics.stream()
                         .map(topic -> new FetchTopic()
                                 .setTopic(version < 13 ? topic : "")
                                 .setTopicId(version < 13 ? Uuid.ZERO_UUID : world.id(topic))

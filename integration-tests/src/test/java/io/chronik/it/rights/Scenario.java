@@ -16,8 +16,11 @@ import org.apache.kafka.common.resource.ResourceType;
 /// begin with `hidden` or `fresh` are those that the right is missing for.
 ///
 /// @param name what is missing, as in `READ TOPIC`; with `, CLUSTER` there are no rights on the cluster either
-/// @param denied of whole kinds
-record Scenario(String name, String address, List<AclCreation> denied) {
+/// @param acls for this address alone
+record Scenario(String name, String address, List<AclCreation> acls) {
+    /// Addresses that are allowed everything by a wildcard.
+    private static final String WITH_WILDCARD = "127.0.0.0/22";
+
     static final String ADMINISTRATOR = "127.0.0.1";
     private static final List<String> PREFIXES = List.of("hidden", "fresh");
     private static final Map<ResourceType, Set<AclOperation>> OPERATIONS = new java.util.TreeMap<>(Map.of(
@@ -51,7 +54,8 @@ record Scenario(String name, String address, List<AclCreation> denied) {
             ResourceType.TRANSACTIONAL_ID,
             Set.of(AclOperation.DESCRIBE, AclOperation.WRITE, AclOperation.TWO_PHASE_COMMIT)));
 
-    /// Nothing is missing; each right in turn; each again for who has no right on the cluster; everything.
+    /// Nothing is missing; each right in turn; each again for who has no right on the cluster; everything; and
+    /// two that are allowed only what they name.
     static List<Scenario> all() {
         List<Scenario> all = new ArrayList<>();
         all.add(new Scenario("nothing", "127.0.1.1", List.of()));
@@ -64,14 +68,26 @@ record Scenario(String name, String address, List<AclCreation> denied) {
                 all.add(onHost(missing, "127.0.1." + host, operation, List.of(kind.getKey())));
                 if (kind.getKey() != ResourceType.CLUSTER) {
                     Scenario both = onHost(missing + ", CLUSTER", "127.0.2." + host, operation, List.of(kind.getKey()));
-                    both.denied.add(
+                    both.acls.add(
                             acl(ResourceType.CLUSTER, "*", PatternType.LITERAL, both.address, AclOperation.ALL, false));
                     all.add(both);
                 }
                 host++;
             }
         }
+        all.add(byPrefix("a wildcard", "127.0.4.1", List.of("open", "hidden", "fresh")));
+        all.add(byPrefix("any ACL", "127.0.4.2", List.of("open")));
         return all;
+    }
+
+    /// A client without a wildcard, and without permissions on the cluster. It is denied when a broker authorizes
+    /// another name than the resource's, which a wildcard would allow.
+    private static Scenario byPrefix(String name, String host, List<String> prefixes) {
+        List<AclCreation> allowed = new ArrayList<>();
+        for (ResourceType type : List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID))
+            prefixes.forEach(
+                    prefix -> allowed.add(acl(type, prefix, PatternType.PREFIXED, host, AclOperation.ALL, true)));
+        return new Scenario(name, host, allowed);
     }
 
     private static Scenario onHost(String name, String host, AclOperation operation, List<ResourceType> types) {
@@ -89,15 +105,15 @@ record Scenario(String name, String address, List<AclCreation> denied) {
         return new Scenario(name, host, denied);
     }
 
-    /// Everybody may do everything; then each scenario's exceptions.
+    /// The wildcards, then each scenario's own ACLs.
     static CreateAclsRequestData rules(List<Scenario> scenarios) {
         CreateAclsRequestData request = new CreateAclsRequestData();
         for (ResourceType type : ResourceType.values()) {
             if (type != ResourceType.ANY && type != ResourceType.UNKNOWN) {
-                request.creations().add(acl(type, "*", PatternType.LITERAL, "*", AclOperation.ALL, true));
+                request.creations().add(acl(type, "*", PatternType.LITERAL, WITH_WILDCARD, AclOperation.ALL, true));
             }
         }
-        scenarios.forEach(scenario -> request.creations().addAll(scenario.denied));
+        scenarios.forEach(scenario -> request.creations().addAll(scenario.acls));
         return request;
     }
 

@@ -57,7 +57,7 @@ final class TopicSamples {
                                 "by id",
                                 (world, version) -> operations(
                                         new MetadataRequestData()
-                                                .setTopics(World.TOPICS.stream()
+                                                .setTopics(Stream.of("open", "hidden", "unknown")
                                                         .map(topic -> new MetadataRequestTopic()
                                                                 .setName(null)
                                                                 .setTopicId(world.id(topic)))
@@ -146,6 +146,15 @@ final class TopicSamples {
                                         .setTopics(List.of(new DeleteTopicState()
                                                 .setName(null)
                                                 .setTopicId(world.id(world.freshTopic())))))
+                        .from(FIRST_DELETE_BY_ID),
+                Sample.of(
+                                ApiKeys.DELETE_TOPICS,
+                                "of an unknown id",
+                                (world, _) -> new DeleteTopicsRequestData()
+                                        .setTimeoutMs(10_000)
+                                        .setTopics(List.of(new DeleteTopicState()
+                                                .setName(null)
+                                                .setTopicId(world.id("unknown")))))
                         .from(FIRST_DELETE_BY_ID),
                 Sample.of(
                         ApiKeys.METADATA,

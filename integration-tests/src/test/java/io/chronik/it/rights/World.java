@@ -30,6 +30,9 @@ import org.awaitility.Awaitility;
 final class World {
     static final List<String> TOPICS = List.of("open", "hidden");
 
+    /// With ids that no topic has: a random one, and zero.
+    static final List<String> WITH_UNKNOWN = List.of("open", "hidden", "unknown", "zero");
+
     private final WireClient administrator;
     private final Map<String, Uuid> ids = new HashMap<>();
     private final Map<String, String> names = new HashMap<>();
@@ -42,6 +45,8 @@ final class World {
     static World create(int port) {
         World world = new World(WireClient.connect(port));
         TOPICS.forEach(world::createTopic);
+        world.ids.put("unknown", Uuid.randomUuid());
+        world.names.put(world.id("unknown").toString(), "unknown");
         for (String name : TOPICS) {
             world.coordinator(0, name + "-group");
             world.coordinator(1, name + "-txn");

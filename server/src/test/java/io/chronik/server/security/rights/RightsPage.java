@@ -10,13 +10,16 @@ final class RightsPage {
     private static final String HEAD = """
             # What each request needs
 
-            This table is made from the one that nodes run on, and a test compares their answers with those of Kafka 4.4:
-            each request in each version, without each right in turn. `chronik security can` tells what a user may do, and by
-            which rule.
+            This table is generated from the one that nodes enforce. A test compares their responses with those of Kafka 4.4,
+            for each request in each version: without each permission in turn, and with no more than the needed ACLs.
+            `chronik security can` tells what a user may do, and by which ACL.
 
-            Who may `READ`, `WRITE`, `DELETE` or `ALTER` something may `DESCRIBE` it, and `ALTER_CONFIGS` includes
-            `DESCRIBE_CONFIGS`. A right after "or" is one on the cluster, which makes the one before it unnecessary. What is not in
-            the table is not served.
+            `READ`, `WRITE`, `DELETE` and `ALTER` each imply `DESCRIBE`, and `ALTER_CONFIGS` implies `DESCRIBE_CONFIGS`. A
+            permission after "or" is one on the cluster, which makes the one before it unnecessary. `WRITE` on any topic implies
+            `IDEMPOTENT_WRITE`. Requests that are not in the table are not served.
+
+            A topic that a request names by id is authorized by its name. An id that the node does not know gets
+            `UNKNOWN_TOPIC_ID`, whatever the ACLs say.
 
             | request | needs | without it |
             |---|---|---|
