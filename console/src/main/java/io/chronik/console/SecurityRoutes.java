@@ -5,6 +5,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
 import io.chronik.admin.security.Listed;
 import io.chronik.admin.security.Users;
+import io.chronik.metadata.security.AclHost;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,9 @@ import org.apache.kafka.common.resource.ResourceType;
 /// Users and rules.
 final class SecurityRoutes {
     private record User(String user, List<String> mechanisms) {}
+
+    /// The host of an ACL that applies to no client.
+    private record UnmatchedHost(String host, String reason) {}
 
     private SecurityRoutes() {}
 
@@ -41,7 +45,13 @@ final class SecurityRoutes {
                                 .toList()))
                 .sorted(Comparator.comparing(User::user))
                 .toList();
-        return Map.of("users", users, "acls", Listed.sorted(Listed.acls(call.admin())), "may", call.mayOnCluster());
+        List<Listed> acls = Listed.sorted(Listed.acls(call.admin()));
+        List<UnmatchedHost> unmatched = acls.stream()
+                .map(Listed::host)
+                .distinct()
+                .flatMap(host -> AclHost.whyNeverMatches(host).map(why -> new UnmatchedHost(host, why)).stream())
+                .toList();
+        return Map.of("users", users, "acls", acls, "unmatchedHosts", unmatched, "may", call.mayOnCluster());
     }
 
     private static Object setUser(Call call) {
@@ -65,20 +75,36 @@ final class SecurityRoutes {
     }
 
     private static Object addRule(Call call) {
-        Answers.await(call.admin().createAcls(List.of(rule(call.given()))).all());
+        String host = host(call.given());
+        if (AclHost.rejection(host).isPresent())
+            throw new Failure("host: " + AclHost.whyNeverMatches(host).orElse(host));
+        Answers.await(call.admin()
+                .createAcls(List.of(rule(call.given(), AclHost.canonical(host))))
+                .all());
         return Map.of();
     }
 
+    /// An address is looked for as given, and otherwise as [#addRule] stores it.
     private static Object removeRule(Call call) {
-        if (Answers.await(call.admin()
-                        .deleteAcls(List.of(rule(call.given()).toFilter()))
-                        .all())
-                .isEmpty()) throw new Refusal(404, "there is no such rule");
+        String host = host(call.given());
+        if (!remove(call, host) && !remove(call, AclHost.canonical(host)))
+            throw new Refusal(404, "there is no such rule");
         return Map.of();
+    }
+
+    private static boolean remove(Call call, String host) {
+        return !Answers.await(call.admin()
+                        .deleteAcls(List.of(rule(call.given(), host).toFilter()))
+                        .all())
+                .isEmpty();
+    }
+
+    private static String host(JsonObject given) {
+        return given.find("host").orElse(AclHost.ANY);
     }
 
     /// By the fields that it is listed with.
-    private static AclBinding rule(JsonObject given) {
+    private static AclBinding rule(JsonObject given, String host) {
         ResourceType resource = ResourceType.fromString(given.text("resource"));
         AclOperation operation = AclOperation.fromString(given.text("operation"));
         if (resource.isUnknown() || resource == ResourceType.ANY)
@@ -92,7 +118,7 @@ final class SecurityRoutes {
                         PatternType.valueOf(given.oneOf("pattern", "LITERAL", "PREFIXED"))),
                 new AccessControlEntry(
                         given.text("principal"),
-                        given.find("host").orElse("*"),
+                        host,
                         operation,
                         AclPermissionType.valueOf(given.oneOf("permission", "ALLOW", "DENY"))));
     }

@@ -98,7 +98,12 @@ const Users = (users, query, allowed) => [
     ),
 ];
 
-const Rules = (rules, query, allowed) => [
+const hostCell = (host, unmatchedHosts) => {
+  const unmatched = unmatchedHosts.find((each) => each.host === host);
+  return unmatched ? Toned("bad", `Matches no client: ${unmatched.reason}`) : host;
+};
+
+const Rules = (rules, unmatchedHosts, query, allowed) => [
   Row(h2("Rules"), Opener("Add a rule", "rule", null, allowed)),
   Table("Rules", pageOf(rules, query), [
     ["Who", ({ principal }) => principal, "wrap"],
@@ -106,7 +111,7 @@ const Rules = (rules, query, allowed) => [
     ["Operation", ({ operation }) => word(operation)],
     ["On", target, "wrap"],
     ["Pattern", ({ pattern }) => word(pattern)],
-    ["From", ({ host }) => host],
+    ["From", ({ host }) => hostCell(host, unmatchedHosts), "wrap"],
     ["Action", (rule) => Opener("Remove", "remove", idOf(rule), allowed)],
   ]),
   Pager(rules.length, query),
@@ -143,9 +148,9 @@ export const Security = view(({ query, session }) => {
   return Stack(
     h1("Security"),
     UrlField({ title: "Name contains", name: "filter", query }),
-    Loaded(loaded, ({ users, acls, may }) => [
+    Loaded(loaded, ({ users, acls, unmatchedHosts, may }) => [
       Users(wanted(users), query, needs(session, "ALTER", may)),
-      Rules(wanted(acls), query, needs(session, "ALTER", may)),
+      Rules(wanted(acls), unmatchedHosts, query, needs(session, "ALTER", may)),
     ]),
   );
 });

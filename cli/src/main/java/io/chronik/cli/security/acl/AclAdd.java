@@ -4,6 +4,7 @@ import io.chronik.admin.Absent;
 import io.chronik.admin.Answers;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.client.ItemResults;
+import io.chronik.metadata.security.AclHost;
 import io.chronik.server.security.rights.Rules;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
             "  chronik security acl add bob write,create topic:orders- -p prefixed     a producer of orders-...",
             "  chronik security acl add '*' describe cluster                           everybody",
             "  chronik security acl add eve all topic:payroll --deny",
+            "  chronik security acl add ann read topic:orders --host 10.0.0.0/8        from one network only",
         })
 final class AclAdd extends AdministratorCommand {
     @Spec
@@ -74,6 +76,10 @@ final class AclAdd extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         List<AclBinding> rules = rules();
+        rules.stream()
+                .flatMap(rule -> AclHost.whyNeverMatches(rule.entry().host()).stream())
+                .distinct()
+                .forEach(why -> output.complain("this ACL will match no client: " + why));
         var answers = admin.createAcls(rules).values();
         ItemResults results = new ItemResults(admin, Absent.Noun.rule);
         rules.forEach(rule -> results.await(Rules.text(rule), Answers.about(rule, answers), "ok"));
@@ -89,9 +95,10 @@ final class AclAdd extends AdministratorCommand {
         for (Words.Target target : targets) {
             for (AclOperation operation : operations) {
                 Words.requireFit(operation, target);
-                for (String host : options.hosts.isEmpty() ? List.of(RuleOptions.ANYWHERE) : options.hosts)
+                for (String host : options.hosts.isEmpty() ? List.of(AclHost.ANY) : options.hosts)
                     rules.add(new AclBinding(
-                            pattern(target), new AccessControlEntry(principal, host, operation, options.permission())));
+                            pattern(target),
+                            new AccessControlEntry(principal, Words.aclHost(host), operation, options.permission())));
             }
         }
         return rules.stream().distinct().toList();

@@ -4,6 +4,7 @@ import io.chronik.admin.Answers;
 import io.chronik.admin.Failure;
 import io.chronik.admin.security.Listed;
 import io.chronik.cli.client.AdministratorCommand;
+import io.chronik.metadata.security.AclHost;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -96,9 +97,13 @@ final class AclRemove extends AdministratorCommand {
         return new ResourcePatternFilter(target.type(), target.name(), type);
     }
 
-    /// Without one, wherever the rules are for.
+    /// Without one, any host. An address is looked for as written, and as `acl add` stores it.
     private List<@Nullable String> hosts() {
         List<@Nullable String> hosts = new ArrayList<>(options.hosts);
+        options.hosts.stream()
+                .map(AclHost::canonical)
+                .filter(host -> !options.hosts.contains(host))
+                .forEach(hosts::add);
         if (hosts.isEmpty()) hosts.add(null);
         return hosts;
     }

@@ -2,8 +2,10 @@ package io.chronik.cli.security.acl;
 
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.server.security.rights.Rules;
+import io.chronik.server.security.rights.SecurityState;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclOperation;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -23,6 +25,8 @@ import picocli.CommandLine.Spec;
             "  chronik security can ann alter cluster && echo an administrator",
         })
 public final class CanCommand extends AdministratorCommand {
+    private static final String LOOPBACK = "127.0.0.1";
+
     /// `operation` and `resource` are Kafka's words.
     private record Answer(
             String principal, String operation, String resource, String host, boolean allowed, String rule) {}
@@ -52,14 +56,17 @@ public final class CanCommand extends AdministratorCommand {
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
-            defaultValue = "127.0.0.1",
-            description = "Where the user comes from (default: ${DEFAULT-VALUE}).")
-    private String host = "127.0.0.1";
+            description = "The client's IP address, or a host name to resolve here (default: " + LOOPBACK + ").")
+    private @Nullable String host;
+
+    /// The client's address as a node sees it.
+    private String address = LOOPBACK;
 
     @Override
     protected void checkUsage() {
         try {
             Words.requireFit(operation, target);
+            if (host != null) address = Words.clientAddress(host);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
@@ -68,12 +75,16 @@ public final class CanCommand extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         String principal = Words.principal(user);
-        Rules.Verdict verdict = ClusterRules.of(admin).judge(principal, host, operation, target);
+        SecurityState state = ClusterRules.of(admin);
+        Rules.Verdict verdict = ClusterRules.judge(state, principal, address, operation, target);
+        if (host == null && state.decides() && state.rules().dependsOnHost(principal, target.type(), target.name()))
+            output.complain("some of these ACLs depend on the client's address; this answer is for " + LOOPBACK
+                    + ", and --host sets another");
         Answer answer = new Answer(
                 principal,
                 operation.name(),
                 target.type() + ":" + target.name(),
-                host,
+                host == null ? LOOPBACK : host,
                 verdict.allowed(),
                 verdict.rule());
         output.show(answer, out -> out.println((answer.allowed ? "yes: " : "no: ") + answer.rule));

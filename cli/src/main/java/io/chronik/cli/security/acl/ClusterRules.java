@@ -4,55 +4,61 @@ import io.chronik.admin.Answers;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.Members;
 import io.chronik.admin.security.Listed;
-import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.api.AuthorizedOperations;
+import io.chronik.server.security.rights.Right;
 import io.chronik.server.security.rights.Rules;
+import io.chronik.server.security.rights.SecurityState;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.utils.internals.SecurityUtils;
 
-/// All that a cluster decides about rights with, as a node says it.
-///
-/// @param mode `chronik.security`: `off`, `optional` or `required`
-/// @param count whether the rules count at all
-/// @param anonymousMayAll whether who comes without TLS and without a name may do everything
-public record ClusterRules(String mode, boolean count, boolean anonymousMayAll, Rules rules) {
-    public static ClusterRules of(Admin admin) {
-        Map<String, String> settings = settings(admin);
-        String mode = SecurityMode.of(settings);
-        boolean named = !settings.getOrDefault("authorizer.class.name", "").isBlank();
-        Rules rules = new Rules(
-                Listed.acls(admin),
-                Rules.principals(settings.getOrDefault("super.users", "")),
-                Boolean.parseBoolean(settings.get("allow.everyone.if.no.acl.found")));
-        return new ClusterRules(
-                mode, named || rules.count(mode, hasUsers(admin)), !named && mode.equals(SecurityMode.OPTIONAL), rules);
+/// Reads a cluster's [SecurityState], and answers `chronik security can` from it.
+public final class ClusterRules {
+    private ClusterRules() {}
+
+    /// With the settings of one live node. All nodes have the same, unless their files differ.
+    public static SecurityState of(Admin admin) {
+        Map<String, String> settings =
+                BrokerSettings.of(admin, Members.of(admin).spokesman().id());
+        boolean hasUsers =
+                !Answers.await(admin.describeUserScramCredentials().users()).isEmpty();
+        return SecurityState.of(settings, Listed.acls(admin), hasUsers);
     }
 
-    /// Those of a node that serves. All have the same, unless somebody has written them into the file of one.
-    private static Map<String, String> settings(Admin admin) {
-        return BrokerSettings.of(admin, Members.of(admin).spokesman().id());
+    /// As the cluster would decide. `ALL` is allowed when each operation on the resource is.
+    static Rules.Verdict judge(
+            SecurityState state, String principal, String host, AclOperation operation, Words.Target target) {
+        KafkaPrincipal who = SecurityUtils.parseKafkaPrincipal(principal);
+        if (operation != AclOperation.ALL) return judge(state, who, host, operation, target);
+        List<Rules.Verdict> verdicts = AuthorizedOperations.OF.getOrDefault(target.type(), Set.of(operation)).stream()
+                .sorted()
+                .map(each -> judge(state, who, host, each, target))
+                .toList();
+        return verdicts.stream()
+                .filter(verdict -> !verdict.allowed())
+                .findFirst()
+                .orElseGet(() -> new Rules.Verdict(
+                        true,
+                        String.join(
+                                "; ",
+                                verdicts.stream()
+                                        .map(Rules.Verdict::rule)
+                                        .distinct()
+                                        .toList())));
     }
 
-    private static boolean hasUsers(Admin admin) {
-        return !Answers.await(admin.describeUserScramCredentials().users()).isEmpty();
-    }
-
-    /// As the cluster would decide. Who may create or delete topics in the whole cluster needs no right on one.
-    Rules.Verdict judge(String principal, String host, AclOperation operation, Words.Target target) {
-        if (!count) return new Rules.Verdict(true, "rules do not count yet: chronik.security is " + mode);
-        int colon = principal.indexOf(':');
-        KafkaPrincipal who = new KafkaPrincipal(principal.substring(0, colon), principal.substring(colon + 1));
-        if (anonymousMayAll && who.equals(KafkaPrincipal.ANONYMOUS))
-            return new Rules.Verdict(true, "chronik.security is optional: who comes without TLS may do everything");
+    /// Whoever may create or delete topics in the whole cluster needs no ACL on the topic.
+    private static Rules.Verdict judge(
+            SecurityState state, KafkaPrincipal who, String host, AclOperation operation, Words.Target target) {
         boolean isWider = target.type() == ResourceType.TOPIC
                 && (operation == AclOperation.CREATE || operation == AclOperation.DELETE);
-        if (isWider) {
-            Rules.Verdict onCluster = rules.judge(who, host, operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
-            if (onCluster.allowed()) return onCluster;
-        }
-        return rules.judge(who, host, operation, target.type(), target.name());
+        Right right = new Right(target.type(), operation, isWider ? operation : null);
+        return state.explain(who, SecurityProtocol.PLAINTEXT, host, right, target.name());
     }
 }

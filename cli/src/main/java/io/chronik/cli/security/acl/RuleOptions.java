@@ -7,8 +7,6 @@ import picocli.CommandLine.Option;
 
 /// What a rule says besides who may do what with what.
 final class RuleOptions {
-    static final String ANYWHERE = "*";
-
     /// Kafka's words, as people write them.
     enum Pattern {
         literal(PatternType.LITERAL),
@@ -35,7 +33,7 @@ final class RuleOptions {
             names = "--host",
             paramLabel = "ADDRESS",
             split = ",",
-            description = "Only for who comes from there (default: from anywhere).")
+            description = "Only for clients at this IP address or in this CIDR range (default: all clients).")
     List<String> hosts = List.of();
 
     AclPermissionType permission() {

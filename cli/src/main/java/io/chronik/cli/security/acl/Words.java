@@ -1,7 +1,10 @@
 package io.chronik.cli.security.acl;
 
 import io.chronik.admin.DidYouMean;
+import io.chronik.metadata.security.AclHost;
 import io.chronik.server.api.AuthorizedOperations;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -76,6 +79,27 @@ final class Words {
         if (operation == AclOperation.ALL || possible == null || possible.contains(operation)) return;
         throw new IllegalArgumentException("nobody can " + lower(operation) + " a " + lower(target.type) + "; there is "
                 + possible.stream().map(Words::lower).sorted().collect(Collectors.joining(", ")) + ", all");
+    }
+
+    /// The address that a node sees for a client at `written`: an IP address in any notation, or a host name. `*` is a
+    /// client that only ACLs for all hosts apply to.
+    static String clientAddress(String written) {
+        if (written.equals(AclHost.ANY)) return written;
+        if (AclHost.isRange(written))
+            throw new IllegalArgumentException("--host takes one client's address, not the range " + written);
+        try {
+            return InetAddress.getByName(written).getHostAddress();
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("--host " + written + " is not an IP address or a known host name", e);
+        }
+    }
+
+    /// The host of a new ACL, with an IP address written as nodes compare it.
+    static String aclHost(String written) {
+        if (AclHost.rejection(written).isPresent())
+            throw new IllegalArgumentException(
+                    "--host " + AclHost.whyNeverMatches(written).orElse(written));
+        return AclHost.canonical(written);
     }
 
     static String lower(Enum<?> word) {

@@ -1,5 +1,6 @@
 package io.chronik.cli.security.check;
 
+import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.security.rights.Rules;
 import java.security.cert.X509Certificate;
@@ -57,7 +58,7 @@ final class Findings {
 
     private void aboutTheMode() {
         String mode = observed.rules().mode();
-        if (!observed.rules().count())
+        if (!observed.rules().decides())
             findings.add(Finding.open("anybody who reaches a port may do everything: no rule counts yet", INIT));
         if (mode.equals(SecurityMode.OPTIONAL))
             findings.add(
@@ -161,8 +162,18 @@ final class Findings {
     private void aboutRule(AclBinding rule) {
         String principal = rule.entry().principal();
         boolean isForAll = principal.equals("User:*") || principal.equals("User:ANONYMOUS");
-        if (isForAll && rule.entry().permissionType() == AclPermissionType.ALLOW)
-            findings.add(Finding.open("a rule is for everybody who can connect: " + Rules.text(rule), removal(rule)));
+        boolean allows = rule.entry().permissionType() == AclPermissionType.ALLOW;
+        String host = rule.entry().host();
+        Optional<String> unmatched = AclHost.whyNeverMatches(host);
+        if (unmatched.isPresent()) {
+            String what = "an ACL matches no client: " + Rules.text(rule) + " (" + unmatched.get() + ")";
+            // A DENY without effect leaves open what it was meant to close.
+            findings.add(allows ? Finding.note(what, removal(rule)) : Finding.open(what, removal(rule)));
+        } else if (isForAll && allows)
+            findings.add(Finding.open(
+                    "a rule is for everybody who can connect" + (host.equals(AclHost.ANY) ? "" : " from " + host) + ": "
+                            + Rules.text(rule),
+                    removal(rule)));
         else if (matchesNothing(rule))
             findings.add(Finding.note("a rule matches nothing that there is: " + Rules.text(rule), removal(rule)));
     }

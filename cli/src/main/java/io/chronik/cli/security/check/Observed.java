@@ -8,6 +8,7 @@ import io.chronik.cli.client.Connection;
 import io.chronik.cli.client.Handshake;
 import io.chronik.cli.cluster.NodeAdmins;
 import io.chronik.cli.security.acl.ClusterRules;
+import io.chronik.server.security.rights.SecurityState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 /// @param users who can log in with a password
 /// @param authorities whom all nodes trust
 record Observed(
-        ClusterRules rules,
+        SecurityState rules,
         List<NodeView> nodes,
         Set<String> topics,
         Optional<Set<String>> groups,
@@ -40,7 +41,7 @@ record Observed(
     record NodeView(int id, Map<String, String> settings, Optional<X509Certificate> shown) {}
 
     static Observed of(Admin admin, Connection connection) {
-        ClusterRules rules = ClusterRules.of(admin);
+        SecurityState rules = ClusterRules.of(admin);
         List<NodeView> nodes;
         try (NodeAdmins admins = new NodeAdmins(admin, connection)) {
             nodes = Members.of(admin).active().stream()

@@ -5,6 +5,7 @@ import io.chronik.admin.security.Users;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.client.ItemResults;
 import io.chronik.cli.security.acl.ClusterRules;
+import io.chronik.server.security.rights.SecurityState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
@@ -26,7 +27,7 @@ final class UserDelete extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         ItemResults results = new ItemResults(admin, Absent.Noun.user);
-        ClusterRules rules = ClusterRules.of(admin);
+        SecurityState rules = ClusterRules.of(admin);
         for (String user : users.stream().distinct().toList()) {
             List<ScramMechanism> known = Users.mechanisms(admin, user);
             if (known.isEmpty())

@@ -4,6 +4,7 @@ import io.chronik.admin.security.Users;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.output.Table;
 import io.chronik.cli.security.acl.ClusterRules;
+import io.chronik.server.security.rights.SecurityState;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -21,7 +22,7 @@ final class UserList extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        ClusterRules rules = ClusterRules.of(admin);
+        SecurityState rules = ClusterRules.of(admin);
         List<Row> rows = Users.all(admin).stream()
                 .sorted(Comparator.comparing(UserScramCredentialsDescription::name))
                 .map(user -> row(user, rules))
@@ -37,7 +38,7 @@ final class UserList extends AdministratorCommand {
         return 0;
     }
 
-    private static Row row(UserScramCredentialsDescription user, ClusterRules rules) {
+    private static Row row(UserScramCredentialsDescription user, SecurityState rules) {
         String principal = "User:" + user.name();
         return new Row(
                 user.name(),

@@ -2,9 +2,9 @@ package io.chronik.cli.security.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.cli.security.acl.ClusterRules;
 import io.chronik.cli.security.tls.Certificates;
 import io.chronik.server.security.rights.Rules;
+import io.chronik.server.security.rights.SecurityState;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,13 +32,13 @@ class FindingsTest {
 
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-    private static List<String> found(ClusterRules rules, Map<String, String> settings) {
+    private static List<String> found(SecurityState rules, Map<String, String> settings) {
         X509Certificate good = Certificates.endingAt(NOW.plus(Duration.ofDays(200)));
         return found(rules, settings, rules.mode().equals("off") ? Optional.empty() : Optional.of(good), List.of(good));
     }
 
     private static List<String> found(
-            ClusterRules rules,
+            SecurityState rules,
             Map<String, String> settings,
             Optional<X509Certificate> shown,
             List<X509Certificate> authorities) {
@@ -58,7 +58,7 @@ class FindingsTest {
     @Test
     void anOpenClusterIsOpenInEachOfItsListeners() {
         assertThat(found(
-                        new ClusterRules("off", false, false, NONE),
+                        new SecurityState("off", false, false, NONE),
                         Map.of(
                                 "listeners",
                                 "PLAINTEXT://127.0.0.1:9092,IN://10.0.0.1:9094,OUT://:9095,LOGIN://[::1]:1",
@@ -74,7 +74,7 @@ class FindingsTest {
                                 + " only > chronik security init")
                 .noneMatch(line -> line.contains("OUT"));
         assertThat(found(
-                        new ClusterRules("off", false, false, NONE),
+                        new SecurityState("off", false, false, NONE),
                         Map.of("chronik.http.listener", "https://10.0.0.1:8080")))
                 .noneMatch(line -> line.contains("metrics"));
     }
@@ -87,7 +87,7 @@ class FindingsTest {
                 rule("User:ann", "orders-", PatternType.PREFIXED, AclPermissionType.ALLOW),
                 rule("User:ann", "*", PatternType.LITERAL, AclPermissionType.ALLOW),
                 rule("User:idle", "orders", PatternType.LITERAL, AclPermissionType.ALLOW));
-        assertThat(found(new ClusterRules("required", true, false, new Rules(acls, Set.of(), false)), settings))
+        assertThat(found(new SecurityState("required", true, false, new Rules(acls, Set.of(), false)), settings))
                 .containsExactly("note a rule matches nothing that there is: ALLOW User:idle READ on LITERAL TOPIC"
                         + " orders from * > chronik security acl remove User:idle read topic:orders");
 
@@ -96,7 +96,7 @@ class FindingsTest {
                 rule("User:*", "orders-eu", PatternType.LITERAL, AclPermissionType.ALLOW),
                 rule("User:*", "it's", PatternType.PREFIXED, AclPermissionType.DENY));
         assertThat(found(
-                        new ClusterRules(
+                        new SecurityState(
                                 "required", true, false, new Rules(wide, Set.of("User:ANONYMOUS", "User:ann"), true)),
                         settings))
                 .contains(
@@ -113,12 +113,39 @@ class FindingsTest {
     }
 
     @Test
+    void anAclWhoseHostMatchesNoClientIsReported() {
+        // Given
+        List<AclBinding> acls = List.of(
+                from("10.0.0.0/8", "User:ann", AclPermissionType.DENY),
+                from("10.0.0.0/33", "User:ann", AclPermissionType.DENY),
+                from("::1", "User:idle", AclPermissionType.ALLOW),
+                from("app.example.com", "User:*", AclPermissionType.ALLOW));
+        // When
+        List<String> found =
+                found(new SecurityState("required", true, false, new Rules(acls, Set.of(), false)), Map.of());
+        // Then
+        assertThat(found)
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .startsWith("open an ACL matches no client: DENY User:ann")
+                                .endsWith("acl remove User:ann read 'topic:*' --deny --host 10.0.0.0/33"),
+                        line -> assertThat(line).startsWith("note").contains("host names are not resolved"),
+                        line -> assertThat(line).startsWith("note").contains("write ::1 as 0:0:0:0:0:0:0:1"));
+    }
+
+    private static AclBinding from(String host, String who, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "*", PatternType.LITERAL),
+                new AccessControlEntry(who, host, AclOperation.READ, permission));
+    }
+
+    @Test
     void whatEndsSoonIsToldInTime() {
         // Given
         List<AclBinding> acls = List.of(
                 rule("User:ann", "*", PatternType.LITERAL, AclPermissionType.ALLOW),
                 rule("User:idle", "*", PatternType.LITERAL, AclPermissionType.ALLOW));
-        ClusterRules rules = new ClusterRules("required", true, false, new Rules(acls, Set.of(), false));
+        SecurityState rules = new SecurityState("required", true, false, new Rules(acls, Set.of(), false));
         X509Certificate soon = Certificates.endingAt(NOW.plus(Duration.ofDays(29)));
         X509Certificate later = Certificates.endingAt(NOW.plus(Duration.ofDays(31)));
         X509Certificate late = Certificates.endingAt(NOW.plus(Duration.ofDays(181)));

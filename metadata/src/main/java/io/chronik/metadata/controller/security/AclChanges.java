@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.security;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.security.AclHost;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,6 +71,9 @@ public final class AclChanges {
             throw new IllegalArgumentException("Could not parse principal from `" + principal
                     + "` (no colon is present separating the principal type from the principal name)");
         }
+        AclHost.rejection(acl.entry().host()).ifPresent(reason -> {
+            throw new IllegalArgumentException(reason);
+        });
         return acl;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.Decision;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AclChangesTest {
     private static final AclBinding READ = acl(ResourceType.TOPIC, "orders", PatternType.LITERAL, "User:bob");
@@ -60,6 +63,47 @@ class AclChangesTest {
                                 .map(DeleteAclsRequest::deleteAclsFilter)
                                 .toList()),
                 image));
+    }
+
+    private static AclBinding from(String host) {
+        return new AclBinding(
+                READ.pattern(), new AccessControlEntry("User:bob", host, AclOperation.READ, AclPermissionType.DENY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.0/8", "10.0.0.5/8", "0.0.0.0/0", "::/0", "2001:db8::/32", "::1", "localhost"})
+    void aHostThatKafkaAcceptsIsStoredAsWritten(String host) {
+        assertThat(create(from(host)).results()).allMatch(one -> one.errorCode() == 0);
+        assertThat(image.security().acls()).containsExactly(from(host));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.0/33", "10.0.0/8", "10.0.0.0/", "*/8", "::1/129", "::ffff:10.0.0.0/104", "x:y/8"})
+    void anInvalidRangeIsRejectedAndTheOtherAclsAreCreated(String host) {
+        // When
+        var results = create(from(host), READ).results();
+        // Then
+        assertThat(results.getFirst().errorCode()).isEqualTo(Errors.INVALID_REQUEST.code());
+        assertThat(results.getFirst().errorMessage()).startsWith("Invalid CIDR notation '" + host + "': ");
+        assertThat(image.security().acls()).containsExactly(READ);
+    }
+
+    @Test
+    void anEmptyHostIsRejected() {
+        assertThat(create(from("")).results().getFirst().errorMessage())
+                .isEqualTo("Host pattern cannot be null or empty");
+    }
+
+    @Test
+    void anInvalidRangeThatAnOlderVersionStoredCanBeDeleted() {
+        // Given
+        AclBinding stored = from("10.0.0.0/33");
+        image = image.apply(new SecurityCommand.AddAcls(List.of(stored)));
+        // When
+        var deleted = delete(stored.toFilter());
+        // Then
+        assertThat(deleted.filterResults().getFirst().matchingAcls()).hasSize(1);
+        assertThat(image.security().acls()).isEmpty();
     }
 
     @Test

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rights implements Guard, ReadRights, ImageListener {
     private static final Right READ_TOPIC = Right.of(ResourceType.TOPIC, AclOperation.READ);
 
-    private static final SecurityState UNKNOWN = new SecurityState(true, false, new Rules(List.of(), Set.of(), false));
+    private static final SecurityState UNKNOWN = new SecurityState("", true, false, new Rules(List.of(), Set.of(), false));
 
     private final NodeSettings settings;
     private final Ground ground;

@@ -1,5 +1,6 @@
 package io.chronik.server.security.rights;
 
+import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityMode;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean allowsWithoutRule) {
     private static final String ANY = "*";
     private static final String ANYBODY = KafkaPrincipal.USER_TYPE + ":" + ANY;
+    /// Part of no topic's name, so that only wildcards and prefixes match it.
+    private static final String UNNAMED = "\0";
+
     private static final Set<AclOperation> IMPLY_DESCRIBE =
             Set.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.ALTER);
 
@@ -55,13 +59,8 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
         for (AclBinding acl : acls) {
             if (!isAbout(acl.pattern(), type, name)) continue;
             isAboutIt = true;
-            AccessControlEntry entry = acl.entry();
-            boolean concerns =
-                    (entry.principal().equals(who) || entry.principal().equals(ANYBODY))
-                            && (entry.host().equals(ANY) || entry.host().equals(host))
-                            && covers(entry, operation);
-            if (!concerns) continue;
-            if (entry.permissionType() == AclPermissionType.DENY) return new Verdict(false, text(acl));
+            if (!appliesTo(acl.entry(), who, host, operation)) continue;
+            if (acl.entry().permissionType() == AclPermissionType.DENY) return new Verdict(false, text(acl));
             allowing = acl;
         }
         if (allowing != null) return new Verdict(true, text(allowing));
@@ -69,6 +68,41 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
         return allowsWithoutRule
                 ? new Verdict(true, "allow.everyone.if.no.acl.found")
                 : new Verdict(false, "no rule is about it");
+    }
+
+    /// Whether there can be a resource of `type` on which `operation` is allowed: tries a name for each ALLOW.
+    Verdict judgeAny(KafkaPrincipal principal, String host, AclOperation operation, ResourceType type) {
+        Verdict unnamed = judge(principal, host, operation, type, UNNAMED);
+        if (unnamed.allowed()) return unnamed;
+        Verdict denial = new Verdict(false, "no rule allows it");
+        for (AclBinding acl : acls) {
+            if (acl.pattern().resourceType() != type
+                    || acl.entry().permissionType() != AclPermissionType.ALLOW
+                    || !appliesTo(acl.entry(), principal.toString(), host, operation)) continue;
+            String name = acl.pattern().name();
+            boolean isOneName = acl.pattern().patternType() == PatternType.LITERAL;
+            Verdict verdict = judge(
+                    principal, host, operation, type, !isOneName ? name + UNNAMED : name.equals(ANY) ? UNNAMED : name);
+            if (verdict.allowed()) return verdict;
+            denial = verdict;
+        }
+        return denial;
+    }
+
+    private static boolean appliesTo(AccessControlEntry entry, String who, String host, AclOperation operation) {
+        return (entry.principal().equals(who) || entry.principal().equals(ANYBODY))
+                && covers(entry, operation)
+                && AclHost.matches(entry.host(), host);
+    }
+
+    /// Whether an ACL on the resource names `principal`, or all users, and applies to some addresses only.
+    public boolean dependsOnHost(String principal, ResourceType type, String name) {
+        return acls.stream()
+                .filter(acl -> isAbout(acl.pattern(), type, name))
+                .map(AclBinding::entry)
+                .filter(entry ->
+                        entry.principal().equals(principal) || entry.principal().equals(ANYBODY))
+                .anyMatch(entry -> !entry.host().equals(AclHost.ANY));
     }
 
     private static boolean isAbout(ResourcePattern pattern, ResourceType type, String name) {

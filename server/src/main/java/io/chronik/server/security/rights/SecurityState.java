@@ -4,38 +4,71 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.config.NodeSettings;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// What the metadata and this node's settings say about rights.
+/// Everything that authorization depends on. A node takes it from its metadata and settings, and `chronik security`
+/// from what a node reports, so both explain a decision in the same way.
 ///
-/// @param decides whether rights count at all
-/// @param anonymousMayAll while a cluster changes from open to secured, who comes without encryption may do as before
-record SecurityState(boolean decides, boolean anonymousMayAll, Rules rules) {
+/// @param mode `chronik.security`: `off`, `optional` or `required`
+/// @param decides whether authorization is enabled
+/// @param anonymousMayAll while a cluster is being secured, anonymous plaintext clients are not subject to ACLs
+public record SecurityState(String mode, boolean decides, boolean anonymousMayAll, Rules rules) {
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final String SUPER_USERS = "super.users";
     private static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
 
-    /// Whether rules do not count for who comes like this.
+    /// `settings` are the effective ones of a node.
+    public static SecurityState of(Map<String, String> settings, Collection<AclBinding> acls, boolean hasUsers) {
+        String mode = SecurityMode.of(settings);
+        boolean named = !settings.getOrDefault(AUTHORIZER, "").isBlank();
+        Rules rules = new Rules(
+                acls,
+                Rules.principals(settings.getOrDefault(SUPER_USERS, "")),
+                Boolean.parseBoolean(settings.getOrDefault(ALLOW_EVERYONE, "").strip()));
+        return new SecurityState(
+                mode, named || rules.count(mode, hasUsers), !named && mode.equals(SecurityMode.OPTIONAL), rules);
+    }
+
+    /// A cluster-wide setting overrides the one in this node's file.
+    static SecurityState of(NodeSettings settings, ClusterImage image) {
+        Map<String, String> effective = new HashMap<>(image.configOf(ClusterImage.ALL_NODES));
+        for (String name : List.of(SUPER_USERS, ALLOW_EVERYONE))
+            settings.text(name).ifPresent(value -> effective.putIfAbsent(name, value));
+        effective.put(AUTHORIZER, settings.text(AUTHORIZER).orElse(""));
+        SecurityImage security = image.security();
+        return of(effective, security.acls(), !security.credentials().isEmpty());
+    }
+
+    /// Whether ACLs do not apply to such a client.
     boolean isFree(KafkaPrincipal who, SecurityProtocol protocol) {
         return anonymousMayAll && protocol == SecurityProtocol.PLAINTEXT && who.equals(KafkaPrincipal.ANONYMOUS);
     }
 
-    /// A setting of the cluster counts before the one in this node's file.
-    static SecurityState of(NodeSettings settings, ClusterImage image) {
-        Map<String, String> ofCluster = image.configOf(ClusterImage.ALL_NODES);
-        SecurityImage security = image.security();
-        String mode = SecurityMode.of(ofCluster);
-        boolean named = !settings.text(AUTHORIZER).orElse("").isBlank();
-        String superUsers =
-                ofCluster.getOrDefault(SUPER_USERS, settings.text(SUPER_USERS).orElse(""));
-        Rules rules = new Rules(
-                security.acls(),
-                Rules.principals(superUsers),
-                Boolean.parseBoolean(ofCluster.getOrDefault(
-                        ALLOW_EVERYONE, settings.text(ALLOW_EVERYONE).orElse("false"))));
-        boolean count = rules.count(mode, !security.credentials().isEmpty());
-        return new SecurityState(named || count, !named && mode.equals(SecurityMode.OPTIONAL), rules);
+    /// The decision about `right` on the resource `name` for a client at the address `host`, with its reason.
+    public Rules.Verdict explain(KafkaPrincipal who, SecurityProtocol protocol, String host, Right right, String name) {
+        if (!decides) return new Rules.Verdict(true, "rules do not count yet: chronik.security is " + mode);
+        if (isFree(who, protocol))
+            return new Rules.Verdict(true, "chronik.security is optional: who comes without TLS may do everything");
+        AclOperation wider = right.orOnCluster();
+        if (wider != null) {
+            Rules.Verdict onCluster = rules.judge(who, host, wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+            if (onCluster.allowed()) return onCluster;
+        }
+        Rules.Verdict verdict = rules.judge(who, host, right.operation(), right.type(), name);
+        if (verdict.allowed() || right.operation() != AclOperation.IDEMPOTENT_WRITE) return verdict;
+        // WRITE on any topic implies it (KIP-679), and is what most producers rely on.
+        Rules.Verdict write = rules.judgeAny(who, host, AclOperation.WRITE, ResourceType.TOPIC);
+        return write.allowed()
+                ? write
+                : new Rules.Verdict(false, verdict.rule() + ", and no topic may be written: " + write.rule());
     }
 }

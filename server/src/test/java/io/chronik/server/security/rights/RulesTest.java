@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -25,7 +26,24 @@ import org.junit.jupiter.api.Test;
 
 class RulesTest {
     private static final List<String> USERS = List.of("ann", "bob", "*");
-    private static final List<String> HOSTS = List.of("10.0.0.1", "10.0.0.2", "*");
+    private static final List<String> HOSTS = List.of(
+            "*",
+            "*",
+            "*",
+            "10.0.0.1",
+            "10.0.0.0/31",
+            "10.0.0.2/8",
+            "0.0.0.0/0",
+            "::/0",
+            "2001:db8::/32",
+            "0:0:0:0:0:0:0:1",
+            // These match no client.
+            "::1",
+            "localhost",
+            "10.0.0.0/33",
+            "::ffff:10.0.0.0/104");
+    private static final List<String> CLIENTS =
+            List.of("10.0.0.1", "10.0.0.2", "::ffff:10.0.0.1", "::1", "2001:db8::7");
     private static final List<String> NAMES = List.of("a", "ab", "abc", "b", "*");
     private static final List<ResourceType> TYPES = List.of(ResourceType.TOPIC, ResourceType.GROUP);
     private static final List<AclOperation> OPERATIONS = List.of(
@@ -41,7 +59,7 @@ class RulesTest {
 
     private static AclBinding rule(Random random) {
         String name = one(NAMES, random);
-        boolean prefixed = !name.equals("*") && random.nextBoolean();
+        boolean prefixed = random.nextBoolean();
         return new AclBinding(
                 new ResourcePattern(one(TYPES, random), name, prefixed ? PatternType.PREFIXED : PatternType.LITERAL),
                 new AccessControlEntry(
@@ -73,20 +91,24 @@ class RulesTest {
             // The authority is told of changes, not of a new set each time.
             for (int change = 0; change < 4; change++) {
                 acls.removeIf(_ -> random.nextInt(3) == 0);
-                for (int i = random.nextInt(6); i > 0; i--) acls.add(rule(random));
+                for (int i = random.nextInt(12); i > 0; i--) acls.add(rule(random));
                 Rules rules = new Rules(
                         Set.copyOf(acls), random.nextInt(5) == 0 ? Set.of("User:bob") : Set.of(), random.nextBoolean());
                 authority.follow(rules);
                 for (int question = 0; question < 30; question++) {
                     String user = random.nextBoolean() ? "ann" : "bob";
-                    String host = random.nextBoolean() ? "10.0.0.1" : "10.0.0.2";
+                    String host = InetAddress.ofLiteral(one(CLIENTS, random)).getHostAddress();
                     AclOperation operation = one(OPERATIONS.subList(0, 4), random);
                     ResourceType type = one(TYPES, random);
-                    String name = one(NAMES.subList(0, 4), random);
+                    String name = one(NAMES, random);
                     assertThat(rules.judge(new KafkaPrincipal("User", user), host, operation, type, name)
                                     .allowed())
                             .as("seed %d: %s from %s %s %s %s by %s", seed, user, host, operation, type, name, rules)
                             .isEqualTo(authority.allows(from(user, host), operation, type, name));
+                    assertThat(rules.judgeAny(new KafkaPrincipal("User", user), host, AclOperation.READ, type)
+                                    .allowed())
+                            .as("seed %d: %s from %s on any %s by %s", seed, user, host, type, rules)
+                            .isEqualTo(authority.allowsSome(from(user, host), AclOperation.READ, type));
                 }
             }
         }
@@ -115,6 +137,28 @@ class RulesTest {
         assertThat(rules.judge(
                         new KafkaPrincipal("User", "root"), "::1", AclOperation.WRITE, ResourceType.TOPIC, "payments"))
                 .isEqualTo(new Rules.Verdict(true, "super.users"));
+    }
+
+    @Test
+    void anIdempotentProducerIsToldOfTheAclThatKeepsItFromWriting() {
+        // Given
+        ResourcePattern topic = new ResourcePattern(ResourceType.TOPIC, "t", PatternType.LITERAL);
+        List<AclBinding> acls = List.of(
+                new AclBinding(
+                        topic, new AccessControlEntry("User:ann", "*", AclOperation.WRITE, AclPermissionType.ALLOW)),
+                new AclBinding(
+                        topic,
+                        new AccessControlEntry("User:ann", "10.0.0.0/8", AclOperation.WRITE, AclPermissionType.DENY)));
+        SecurityState state = new SecurityState("required", true, false, new Rules(acls, Set.of(), false));
+        Function<String, Rules.Verdict> from = host -> state.explain(
+                new KafkaPrincipal("User", "ann"),
+                SecurityProtocol.SASL_SSL,
+                host,
+                Right.onCluster(AclOperation.IDEMPOTENT_WRITE),
+                "kafka-cluster");
+        // Then
+        assertThat(from.apply("11.0.0.1").allowed()).isTrue();
+        assertThat(from.apply("10.0.0.1").rule()).endsWith("DENY User:ann WRITE on LITERAL TOPIC t from 10.0.0.0/8");
     }
 
     @Test
