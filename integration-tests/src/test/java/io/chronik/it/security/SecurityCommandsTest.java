@@ -171,6 +171,37 @@ class SecurityCommandsTest {
         assertThat(chronik("can ANONYMOUS alter cluster").out()).isEqualTo("yes: super.users\n");
     }
 
+    @Test
+    void rangesAndIpv6AddressesAreExplainedAsTheyAreEnforced() {
+        // Given
+        chronik("acl add max all topic:net").expectSuccess();
+        chronik("acl add max write topic:net --deny --host 10.0.0.0/8,2001:db8::/32,::1")
+                .expectSuccess();
+
+        // Then
+        assertThat(chronik("can max write topic:net --host ::ffff:10.1.2.3").out())
+                .isEqualTo("no: DENY User:max WRITE on LITERAL TOPIC net from 10.0.0.0/8\n");
+        assertThat(chronik("can max write topic:net --host 2001:DB8::7").out()).endsWith("from 2001:db8::/32\n");
+        assertThat(chronik("can max write topic:net --host ::1").out()).endsWith("from 0:0:0:0:0:0:0:1\n");
+        assertThat(chronik("can max all topic:net --host 10.1.2.3").out()).startsWith("no: DENY");
+        assertThat(chronik("can max all topic:net --host 11.1.2.3").out())
+                .isEqualTo("yes: ALLOW User:max ALL on LITERAL TOPIC net from *\n");
+        assertThat(chronik("can max write topic:net").expectSuccess().err()).contains("is for 127.0.0.1");
+        assertThat(chronik("can max write topic:net --host 10.0.0.0/8").err()).contains("not the range");
+        assertThat(chronik("acl add max read topic:net --host 10.0.0.0/33").err())
+                .contains("10.0.0.0/33 is not a valid CIDR range");
+        assertThat(chronik("acl add max read topic:net --host app.example.com")
+                        .expectSuccess()
+                        .err())
+                .contains("will match no client");
+        chronik("acl remove max write topic:net --deny --host ::1").expectSuccess();
+        String acl =
+                "permission=DENY principal=User:max host=0:0:0:0:0:0:0:1 operation=WRITE on=TOPIC pattern=LITERAL name=net";
+        assertThat(NODE.logLines())
+                .anyMatch(line -> line.contains("ACL created") && line.endsWith(acl))
+                .anyMatch(line -> line.contains("ACL deleted") && line.endsWith(acl));
+    }
+
     /// The one line on stderr of a command that fails.
     private static String complaint(String line) {
         Command.Result result = chronik(line);

@@ -1,32 +1,68 @@
 package io.chronik.server.security.rights;
 
 import io.chronik.base.Lane;
+import io.chronik.server.net.ClientRequest;
 import java.net.InetAddress;
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
-/// Who was refused what, and who changed something: one line each, with the rule that decided. The lines of one address
-/// are bounded; how many more there were is told when its second is over. Any thread.
+/// Writes one line per resource for authorization decisions and for administrative changes. Any thread.
+///
+/// Every change is written. Any client can cause decisions, so they are bounded: an address gets [#LINES_IN_PERIOD]
+/// lines a second, and beyond that only decisions that were not written recently. So a large request is logged whole,
+/// and a client that retries it does not fill the disk. The number of omitted lines is logged each second.
+///
+/// The lines of a large request are one event each on the lane, which hands a long run over to the workers. So they
+/// do not stall the thread that the request came on.
 final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     static final long PERIOD_MS = 1_000;
     static final int LINES_IN_PERIOD = 10;
     /// Addresses that are counted apart; the others share one count.
     static final int MAX_SOURCES = 1_000;
+    /// How long a written decision is remembered at most.
+    static final long RECENT_MS = 600_000;
+    /// When this many are remembered, only the allowance per address is left. It also bounds `backlog`.
+    static final int MAX_RECENT = 20_000;
 
-    /// One question and its answer; `rule` is only looked for when there is a line.
-    record Entry(
-            KafkaPrincipal who,
-            InetAddress from,
-            String clientId,
-            String what,
-            Ask ask,
-            boolean allowed,
-            Supplier<String> rule) {}
+    /// Who sent a request. `api` is its name, or the path of an HTTP request.
+    record Origin(KafkaPrincipal who, InetAddress from, String clientId, String api) {
+        static Origin of(ClientRequest request) {
+            return new Origin(
+                    request.connection().principal(),
+                    request.connection().peer(),
+                    String.valueOf(request.header().clientId()),
+                    request.header().apiKey().name);
+        }
+    }
+
+    /// One authorization decision; `rule` is only looked for when there is a line.
+    record Entry(Origin origin, Ask ask, boolean allowed, Supplier<String> rule) {
+        /// With the reason that `state` gives. The authorizer learns of new ACLs a moment before the state does, and
+        /// then the state's reason would contradict the decision.
+        static Entry explained(
+                Origin origin, Ask ask, boolean allowed, SecurityState state, SecurityProtocol protocol) {
+            return new Entry(origin, ask, allowed, () -> {
+                Rules.Verdict verdict =
+                        state.explain(origin.who(), protocol, origin.from().getHostAddress(), ask.right(), ask.name());
+                return verdict.allowed() == allowed ? verdict.rule() : "the ACLs changed during the request";
+            });
+        }
+    }
 
     private static final class Count {
         int lines;
@@ -34,38 +70,81 @@ final class AuditLog {
     }
 
     private final Lane lane;
-    /// Of this second. Guarded by this.
+
+    /// Of this second. Guarded by this, like the fields below.
     private final Map<String, Count> sources = new HashMap<>();
 
-    /// `lane` is for the end of each second.
+    /// Fingerprints of decisions, because names can be long.
+    private Set<Long> recent = new HashSet<>();
+
+    /// Decisions beyond their address's allowance. The first stays until it is written.
+    private final Queue<Entry> backlog = new ArrayDeque<>();
+
     AuditLog(Lane lane) {
         this.lane = lane;
     }
 
+    // ---- Decisions ----
+
     void add(Entry entry) {
-        if (!admit(entry.from().getHostAddress())) return;
-        var line = entry.allowed() ? LOG.atInfo() : LOG.atWarn();
-        line.addKeyValue("who", entry.who())
-                .addKeyValue("from", entry.from().getHostAddress())
-                .addKeyValue("client", entry.clientId())
-                .addKeyValue("api", entry.what())
-                .addKeyValue("operation", entry.ask().right().operation())
-                .addKeyValue("on", entry.ask().right().type())
-                .addKeyValue("name", entry.ask().name())
-                .addKeyValue("rule", entry.rule().get())
-                .log(entry.allowed() ? "allowed" : "denied");
+        if (admit(entry)) write(entry);
     }
 
-    private synchronized boolean admit(String address) {
+    /// True when the caller is to write the entry; otherwise it is queued or left out.
+    private synchronized boolean admit(Entry entry) {
         if (sources.isEmpty()) lane.after(PERIOD_MS, this::endPeriod);
+        if (recent.isEmpty()) lane.after(RECENT_MS, this::forgetRecent);
+        String address = entry.origin().from().getHostAddress();
         String source = sources.size() < MAX_SOURCES || sources.containsKey(address) ? address : "others";
         Count count = sources.computeIfAbsent(source, _ -> new Count());
+        boolean isNew = recent.size() < MAX_RECENT && recent.add(fingerprint(entry, address));
         if (count.lines < LINES_IN_PERIOD) {
             count.lines++;
             return true;
         }
-        count.leftOut++;
+        if (isNew) {
+            if (backlog.isEmpty()) lane.after(0, this::writeBacklog);
+            backlog.add(entry);
+        } else {
+            count.leftOut++;
+        }
         return false;
+    }
+
+    /// Without the client id, which a client can change with each request.
+    private static long fingerprint(Entry entry, String address) {
+        Origin origin = entry.origin();
+        String text = origin.who() + " " + address + " " + origin.api() + " " + entry.allowed() + " "
+                + entry.ask().right() + " " + entry.ask().name();
+        long hash = 0;
+        for (int i = 0; i < text.length(); i++) hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
+        return hash;
+    }
+
+    private void writeBacklog() {
+        Entry entry = firstOfBacklog();
+        if (entry == null) return;
+        write(entry);
+        if (removeFirstOfBacklog()) lane.execute(this::writeBacklog);
+    }
+
+    private synchronized @Nullable Entry firstOfBacklog() {
+        return backlog.peek();
+    }
+
+    /// True when there are more.
+    private synchronized boolean removeFirstOfBacklog() {
+        backlog.remove();
+        return !backlog.isEmpty();
+    }
+
+    private static void write(Entry entry) {
+        withOrigin(entry.allowed() ? LOG.atInfo() : LOG.atWarn(), entry.origin())
+                .addKeyValue("operation", entry.ask().right().operation())
+                .addKeyValue("on", entry.ask().right().type())
+                .addKeyValue("name", entry.ask().name())
+                .addKeyValue("rule", entry.rule()::get)
+                .log(entry.allowed() ? "allowed" : "denied");
     }
 
     private void endPeriod() {
@@ -81,5 +160,39 @@ final class AuditLog {
                         .addKeyValue("leftOut", count.leftOut)
                         .log("more lines like the last ones were left out");
         });
+    }
+
+    private synchronized void forgetRecent() {
+        recent = new HashSet<>();
+    }
+
+    // ---- Changes ----
+
+    /// Runs `then`, which must not throw, when all lines are written. Holding a response back until then bounds what
+    /// waits here by the requests in flight.
+    void add(Origin origin, List<AdminChange> changes, Runnable then) {
+        if (changes.isEmpty()) then.run();
+        else lane.execute(() -> writeNext(origin, changes.iterator(), then));
+    }
+
+    private void writeNext(Origin origin, Iterator<AdminChange> changes, Runnable then) {
+        write(origin, changes.next());
+        if (changes.hasNext()) lane.execute(() -> writeNext(origin, changes, then));
+        else then.run();
+    }
+
+    private static void write(Origin origin, AdminChange change) {
+        boolean isCertain = change.error() == Errors.NONE;
+        LoggingEventBuilder line = withOrigin(isCertain ? LOG.atInfo() : LOG.atWarn(), origin);
+        if (!isCertain) line = line.addKeyValue("change", change.what()).addKeyValue("error", change.error());
+        for (AdminChange.Detail detail : change.details()) line = line.addKeyValue(detail.key(), detail.value());
+        line.log(isCertain ? change.what() : "the outcome of a change is unknown");
+    }
+
+    private static LoggingEventBuilder withOrigin(LoggingEventBuilder line, Origin origin) {
+        return line.addKeyValue("who", origin.who())
+                .addKeyValue("from", origin.from().getHostAddress())
+                .addKeyValue("client", origin.clientId())
+                .addKeyValue("api", origin.api());
     }
 }

@@ -23,15 +23,11 @@ record Caller(ClientRequest request, Decisions decisions, Authority authority, A
     @Override
     public boolean may(Ask ask) {
         boolean allowed = sees(ask);
-        if (!allowed || changes)
-            audit.add(new AuditLog.Entry(
-                    who(),
-                    request.connection().peer(),
-                    String.valueOf(request.header().clientId()),
-                    request.header().apiKey().name,
-                    ask,
-                    allowed,
-                    () -> rule(ask)));
+        if (!allowed || changes) {
+            AuditLog.Origin origin = AuditLog.Origin.of(request);
+            audit.add(AuditLog.Entry.explained(
+                    origin, ask, allowed, decisions.state, request.connection().protocol()));
+        }
         return allowed;
     }
 
@@ -57,21 +53,6 @@ record Caller(ClientRequest request, Decisions decisions, Authority authority, A
 
     private boolean isFree() {
         return decisions.state.isFree(who(), request.connection().protocol());
-    }
-
-    private String rule(Ask ask) {
-        if (isFree()) return "chronik.security=optional";
-        AclOperation wider = ask.right().orOnCluster();
-        if (wider != null) {
-            Rules.Verdict onCluster = judge(wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
-            if (onCluster.allowed()) return onCluster.rule();
-        }
-        return judge(ask.right().operation(), ask.right().type(), ask.name()).rule();
-    }
-
-    private Rules.Verdict judge(AclOperation operation, ResourceType type, String name) {
-        String host = request.connection().peer().getHostAddress();
-        return decisions.state.rules().judge(who(), host, operation, type, name);
     }
 
     private AuthorizableRequestContext context() {

@@ -29,13 +29,15 @@ import org.apache.kafka.server.authorizer.Authorizer;
 import org.jspecify.annotations.Nullable;
 
 /// Stands before all handlers of clients' listeners: a request comes to its handler through its row of the
-/// [table][RightsTable] alone. While rights do not count, it goes straight on.
+/// [table][RightsTable] alone. While authorization is off, it goes straight on. Administrative changes are logged
+/// either way.
 ///
 /// Follows the cluster's rules. Until it has been told of them, nobody may do anything.
 public final class Rights implements Guard, ReadRights, ImageListener {
     private static final Right READ_TOPIC = Right.of(ResourceType.TOPIC, AclOperation.READ);
 
-    private static final SecurityState UNKNOWN = new SecurityState("", true, false, new Rules(List.of(), Set.of(), false));
+    private static final SecurityState UNKNOWN =
+            new SecurityState("", true, false, new Rules(List.of(), Set.of(), false));
 
     private final NodeSettings settings;
     private final Ground ground;
@@ -68,13 +70,17 @@ public final class Rights implements Guard, ReadRights, ImageListener {
 
     @Override
     public void pass(ClientRequest request, ApiHandler handler) {
+        ApiHandler next = AdminChanges.isAdministrative(request)
+                ? allowed -> handler.handle(
+                        new AuditedRequest(allowed, audit, ground.image().get()))
+                : handler;
         SecurityState now = state;
         if (!now.decides()) {
-            handler.handle(request);
+            next.handle(request);
             return;
         }
         Row<?, ?> row = RightsTable.row(request.header().apiKey());
-        row.pass(request, caller(now, request, row.changes()), ground, handler);
+        row.pass(request, caller(now, request, row.changes()), ground, next);
     }
 
     @Override
@@ -118,26 +124,14 @@ public final class Rights implements Guard, ReadRights, ImageListener {
         boolean allowed = now.isFree(who.principal(), who.securityProtocol())
                 || authority.allows(who, ask.right().operation(), ask.right().type(), ask.name());
         if (!allowed) {
-            String host = who.clientAddress().getHostAddress();
-            refused(
-                    what,
-                    who.principal(),
-                    who.clientAddress(),
-                    ask,
-                    () -> now.rules()
-                            .judge(
-                                    who.principal(),
-                                    host,
-                                    ask.right().operation(),
-                                    ask.right().type(),
-                                    ask.name())
-                            .rule());
+            AuditLog.Origin origin = new AuditLog.Origin(who.principal(), who.clientAddress(), "", what);
+            audit.add(AuditLog.Entry.explained(origin, ask, false, now, who.securityProtocol()));
         }
         return allowed;
     }
 
     void refused(String what, KafkaPrincipal who, InetAddress from, Ask ask, Supplier<String> rule) {
-        audit.add(new AuditLog.Entry(who, from, "", what, ask, false, rule));
+        audit.add(new AuditLog.Entry(new AuditLog.Origin(who, from, "", what), ask, false, rule));
     }
 
     private Caller caller(SecurityState now, ClientRequest request, boolean changes) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -77,12 +78,14 @@ class RightsTest {
     void begin() {
         lines.start();
         log.addAppender(lines);
+        log.setAdditive(false);
         begin(Map.of("authorizer.class.name", AUTHORIZER));
     }
 
     @AfterEach
     void end() {
         log.detachAppender(lines);
+        log.setAdditive(true);
     }
 
     private void begin(Map<String, String> settings) {
@@ -307,6 +310,66 @@ class RightsTest {
                 .containsExactly("from=127.0.0.1", "leftOut=" + (1_000 - AuditLog.LINES_IN_PERIOD));
         ask("yours");
         assertThat(lines.list).hasSize(AuditLog.LINES_IN_PERIOD + 2);
+    }
+
+    private List<Object> loggedNames() {
+        return lines.list.stream()
+                .flatMap(line -> line.getKeyValuePairs().stream())
+                .filter(pair -> pair.key.equals("name"))
+                .map(pair -> pair.value)
+                .toList();
+    }
+
+    private static String[] topics(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "topic-" + i).toArray(String[]::new);
+    }
+
+    @Test
+    void theAuditLogNamesEveryResourceOfARequestButNotOfItsRetries() {
+        // Given
+        apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"))));
+        // When
+        ask(topics(500));
+        ask(topics(500));
+        time.settle();
+        // Then
+        assertThat(loggedNames()).containsExactly((Object[]) topics(500));
+        // When
+        time.advance(AuditLog.RECENT_MS);
+        lines.list.clear();
+        ask(topics(500));
+        time.settle();
+        // Then
+        assertThat(loggedNames()).hasSize(500);
+    }
+
+    @Test
+    void everNewNamesDoNotFillTheLog() {
+        // Given
+        apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"))));
+        // When
+        ask(topics(AuditLog.MAX_RECENT + 7));
+        time.advance(AuditLog.PERIOD_MS);
+        // Then
+        assertThat(loggedNames()).hasSize(AuditLog.MAX_RECENT);
+        assertThat(lines.list.getLast().getKeyValuePairs())
+                .extracting(pair -> pair.key + "=" + pair.value)
+                .contains("leftOut=7");
+    }
+
+    @Test
+    void theAuditLogNamesTheRangeThatDenied() {
+        // Given
+        AclBinding deny = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "mine", PatternType.LITERAL),
+                new AccessControlEntry("User:*", "127.0.0.0/8", AclOperation.ALL, AclPermissionType.DENY));
+        apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"), deny)));
+        // When
+        ask("mine");
+        // Then
+        assertThat(lines.list.getLast().getKeyValuePairs())
+                .extracting(pair -> pair.key + "=" + pair.value)
+                .contains("rule=DENY User:* ALL on LITERAL TOPIC mine from 127.0.0.0/8");
     }
 
     @Test
