@@ -26,7 +26,7 @@ public record LogStoreOptions(
         int tailBytes = (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
         return new LogStoreOptions(
                 OpenFilesLimit.ofThisProcess(),
-                32L << 20,
+                Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 32),
                 day,
                 10_000,
                 4,

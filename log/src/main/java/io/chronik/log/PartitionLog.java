@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.base.MemoryPool;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
@@ -76,6 +77,19 @@ public interface PartitionLog extends AutoCloseable {
     /// Producers may come that were at another log before, with whatever sequence they have there: one of the same
     /// topic name, which was deleted. To be said before the first append; until the log is closed.
     void admitFormerProducers();
+
+    /// From now on the log's producers count in `pool`, and a client's batch of a new producer is rejected with
+    /// POLICY_VIOLATION when there is no room. Followers and recovery take every producer. Called at most once.
+    void countProducersIn(MemoryPool pool);
+
+    /// From now on the index of the active segment counts in `pool`. While that is full, the log indexes fewer batches
+    /// than
+    /// `index.interval.bytes` asks for. Called at most once.
+    void countIndexesIn(MemoryPool pool);
+
+    /// Frees the state of producers that have no open transaction and last appended before `olderThanMs`. Such a
+    /// producer may continue with any sequence, but a retry of one of its earlier batches is not recognized.
+    void forgetIdleProducers(long olderThanMs);
 
     /// Drops segments that retention by time or size, or the start offset, no longer keeps; never the active one's
     /// live records above `highWatermark`. Rolls the active segment when its age asks for it. Returns the bytes

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.log.AppendResult.Duplicate;
 import io.chronik.log.AppendResult.Rejected;
 import io.chronik.log.LogView.ActiveProducer;
@@ -29,6 +30,8 @@ final class ProducerStates {
     private final Admissions admissions = new Admissions();
     private final TurnedAway turnedAway = new TurnedAway();
     private boolean admitsFormer;
+    /// Null while nothing counts them.
+    private @Nullable ProducerMemory memory;
 
     /// With more than these the idlest are forgotten: `limit`, unless too many have open transactions.
     private int most;
@@ -59,14 +62,19 @@ final class ProducerStates {
         if (entry == null || (sameEpoch && entry.batches().isEmpty())) {
             boolean overtakes = turnedAway.belongBefore(buffer, at)
                     || (firstSequence > 0 && (complete || admissions.startSequences(buffer, at)));
-            return overtakes
-                    ? Optional.of(new Rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, unknown(buffer, at)))
-                    : Optional.empty();
+            if (overtakes) return Optional.of(new Rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, unknown(buffer, at)));
+            return entry == null ? checkMemory(buffer, at) : Optional.empty();
         }
         int expected = sameEpoch ? BatchHeader.sequenceAfter(entry.lastSequence(), 1) : 0;
         return firstSequence == expected
                 ? Optional.empty()
                 : rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, entry, epoch, firstSequence);
+    }
+
+    private Optional<AppendResult> checkMemory(ByteBuffer buffer, int at) {
+        Optional<AppendResult> rejection = memory == null ? Optional.empty() : memory.rejection(entries.size());
+        if (rejection.isPresent()) admissions.remove(BatchHeader.producerId(buffer, at));
+        return rejection;
     }
 
     private static Optional<AppendResult> duplicate(
@@ -234,6 +242,36 @@ final class ProducerStates {
     private void keep(ProducerEntry entry) {
         entries.put(entry.producerId(), entry);
         if (entries.size() > most) forgetIdlest();
+        recount();
+    }
+
+    /// See [PartitionLog#countProducersIn].
+    void countIn(MemoryPool pool) {
+        memory = new ProducerMemory(pool, entries.size());
+    }
+
+    /// The log is closed.
+    void stopCounting() {
+        if (memory != null) memory.onChanged(0);
+        memory = null;
+    }
+
+    private void recount() {
+        if (memory != null) memory.onChanged(entries.size());
+    }
+
+    /// See [PartitionLog#forgetIdleProducers]. The newest one stays, because it is free.
+    void forgetIdle(long olderThanMs) {
+        int before = entries.size();
+        if (before <= 1) return;
+        long newestMs = entries.values().stream()
+                .mapToLong(ProducerEntry::updatedMs)
+                .max()
+                .orElseThrow();
+        expire(Math.min(olderThanMs, newestMs));
+        if (entries.size() == before) return;
+        admitsFormer = true; // They may come back, with any sequence.
+        earlier.clear();
     }
 
     /// Producers may come that were at another log before.
@@ -260,6 +298,7 @@ final class ProducerStates {
 
     void expire(long olderThanMs) {
         entries.values().removeIf(entry -> entry.updatedMs() < olderThanMs && entry.open() == null);
+        recount();
     }
 
     void clear() {
@@ -268,6 +307,7 @@ final class ProducerStates {
         earlier.clear();
         undecided.clear();
         admissions.clear();
+        recount();
     }
 
     boolean isEmpty() {
@@ -294,6 +334,7 @@ final class ProducerStates {
             boolean since = BatchHeader.baseOffset(buffer, at) >= before.offset();
             if (since) onAppended(buffer, at, nowMs);
         });
+        recount();
     }
 
     /// In the order of their producer ids.

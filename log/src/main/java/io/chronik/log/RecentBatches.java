@@ -7,16 +7,20 @@ import org.jspecify.annotations.Nullable;
 final class RecentBatches {
     private static final int CHUNK_BATCHES = 64;
     private static final int MAX_CHUNKS = 16;
+    private static final int CHUNK_BYTES = CHUNK_BATCHES * Long.BYTES + 48;
 
     /// (base offset relative to the segment, position), one long each; written before `count` covers it.
     private final long[] entries;
 
     private volatile int count;
     private volatile @Nullable RecentBatches previous;
+    /// In the chain from this one back, while it is the newest. Only the owner uses it.
+    private int chunks;
 
     private RecentBatches(int capacity, @Nullable RecentBatches previous) {
         this.entries = new long[capacity];
         this.previous = previous;
+        this.chunks = previous == null ? 1 : Math.min(MAX_CHUNKS, previous.chunks + 1);
     }
 
     /// Adds a batch behind `newest`; returns the chunk that is the newest now.
@@ -27,6 +31,18 @@ final class RecentBatches {
         target.entries[at] = (long) relativeOffset << 32 | position;
         target.count = at + 1;
         return target;
+    }
+
+    static int sizeBytes(@Nullable RecentBatches newest) {
+        return newest == null ? 0 : newest.chunks * CHUNK_BYTES;
+    }
+
+    /// Keeps two chunks: enough for readers at the very end.
+    static void shorten(@Nullable RecentBatches newest) {
+        RecentBatches second = newest == null ? null : newest.previous;
+        if (newest == null || second == null || newest.chunks == 2) return;
+        second.previous = null;
+        newest.chunks = 2;
     }
 
     private static RecentBatches cut(RecentBatches newest) {

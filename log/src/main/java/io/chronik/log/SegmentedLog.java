@@ -1,6 +1,7 @@
 package io.chronik.log;
 
 import io.chronik.base.Invariant;
+import io.chronik.base.MemoryPool;
 import io.chronik.log.AppendResult.Appended;
 import io.chronik.log.LogSettings.Durability;
 import io.chronik.log.Recovery.Recovered;
@@ -35,6 +36,8 @@ final class SegmentedLog implements PartitionLog {
     private long writtenBytes;
     private long lastAppendMs;
     private @Nullable Throwable failed;
+    /// Null while nothing counts it.
+    private @Nullable IndexMemory indexMemory;
     private volatile LogState view;
 
     SegmentedLog(LogHome home, LogSettings settings, Recovered recovered, Consumer<PartitionLog> onClosed) {
@@ -64,6 +67,17 @@ final class SegmentedLog implements PartitionLog {
 
     private void publish() {
         view = state();
+        countIndex();
+    }
+
+    private void countIndex() {
+        if (indexMemory != null) indexMemory.onChanged(segments.last());
+    }
+
+    private void stopCounting() {
+        producers.stopCounting();
+        if (indexMemory != null) indexMemory.onChanged(null);
+        indexMemory = null;
     }
 
     private LogState state() {
@@ -167,6 +181,10 @@ final class SegmentedLog implements PartitionLog {
     private void write(ByteBuffer batches, long nowMs) {
         Segment segment = segments.write(batches, extent.end(), settings, nowMs);
         int indexIntervalBytes = settings.segment().indexIntervalBytes();
+        if (indexMemory != null && indexMemory.isShort()) {
+            indexIntervalBytes = IndexMemory.sparse(indexIntervalBytes);
+            RecentBatches.shorten(segment.file().recent());
+        }
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
             extent.onAppended(batches, at);
             producers.onAppended(batches, at, nowMs);
@@ -187,6 +205,22 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void admitFormerProducers() {
         producers.admitFormer();
+    }
+
+    @Override
+    public void countProducersIn(MemoryPool pool) {
+        producers.countIn(pool);
+    }
+
+    @Override
+    public void countIndexesIn(MemoryPool pool) {
+        indexMemory = new IndexMemory(pool);
+        countIndex();
+    }
+
+    @Override
+    public void forgetIdleProducers(long olderThanMs) {
+        producers.forgetIdle(olderThanMs);
     }
 
     // ---- Becoming durable ----
@@ -246,6 +280,7 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public long deleteOldSegments(long highWatermark, long nowMs) {
         segments.rollWhenOld(settings, nowMs);
+        countIndex();
         requestCheckpoint();
         // What producers did in a segment must be in a snapshot before the segment goes.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
@@ -374,6 +409,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void close() {
+        stopCounting();
         boolean intact = failed == null && home.services().failure().get() == null;
         if (synced.endOffset() < extent.end() && intact) onSynced(synced.syncNow(view));
         synced.leave();
@@ -387,6 +423,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void delete() {
+        stopCounting();
         synced.leave();
         checkpoints.stop();
         segments.onAllDeleted();

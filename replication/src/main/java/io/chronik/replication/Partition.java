@@ -268,6 +268,11 @@ public final class Partition {
         return freed;
     }
 
+    /// See [PartitionLog#forgetIdleProducers].
+    public void forgetProducersIdleFor(long idleMs) {
+        if (!replica.isClosed()) replica.log.forgetIdleProducers(replica.wallClock.believedMs() - idleMs);
+    }
+
     /// Compaction, if one is due: to be run on a background thread and brought back to [#completeCompaction].
     public Optional<Compaction> prepareCompaction() {
         return replica.isClosed()

@@ -49,7 +49,7 @@ record ClusterEntry(NodeGround ground, Readiness readiness) {
                                         raft.times().request())),
                         peers.clocks().quorum()),
                 timers,
-                controllerSettings(),
+                controllerSettings().with(ground.memory().limits()),
                 new KafkaConfigCatalog(),
                 peers.clocks().sessions().on(strands.lane("controller", peers.clock())),
                 strands.lane("images"),

@@ -17,6 +17,7 @@ import io.chronik.server.http.AdminHttp;
 import io.chronik.server.http.Site;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.liveness.SilenceClock;
+import io.chronik.server.memory.HeapReport;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.BindFailure;
 import io.chronik.server.net.Encryption;
@@ -195,6 +196,8 @@ public final class Node implements AutoCloseable {
         PartitionRegistry registry = replicas.registry();
         MetadataService metadata =
                 new ForwardingMetadata(config.nodeId(), controller, channel, quorum.image(), registry::settled);
+        metadata.addListener(ground.memory());
+        metadata.addListener(new HeapReport(ground.memory().limits(), metadata, strands.lane("heap report")));
         // Before this node is counted on: it knows the rules when clients come.
         Rights rights =
                 new Rights(config.settings(), metadata::image, config.topics().autoCreate(), strands.lane("audit"));

@@ -1,5 +1,6 @@
 package io.chronik.server;
 
+import io.chronik.base.MemoryKind;
 import io.chronik.metadata.controller.FeatureUpdates;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
@@ -31,12 +32,15 @@ import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadReplicas;
 import io.chronik.server.fetch.ReadRights;
 import io.chronik.server.lane.Strands;
+import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.security.rights.Rights;
 import io.chronik.server.security.tls.ClusterTls;
 import io.chronik.server.security.tls.OwnRequest;
 import io.chronik.server.watch.NodeWatch;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -84,9 +88,14 @@ record NodeApis(
                 identity.nodeId(),
                 () -> OwnHost.names(config(), ground.internalAddress()));
         // Most clients ask for all settings, never for one: so an authority in the cluster's settings asks too.
-        return wanted -> request.text(wanted.contains(OwnRequest.SETTING) || ClusterTls.hasAuthority(metadata.image()))
-                .map(text -> Map.of(OwnRequest.SETTING, text))
-                .orElse(Map.of());
+        return wanted -> {
+            Map<String, String> own = new HashMap<>();
+            request.text(wanted.contains(OwnRequest.SETTING) || ClusterTls.hasAuthority(metadata.image()))
+                    .ifPresent(text -> own.put(OwnRequest.SETTING, text));
+            List<String> warnings = ground.memory().warnings();
+            if (!warnings.isEmpty()) own.put(NodeMemory.WARNINGS, String.join("\n", warnings));
+            return own;
+        };
     }
 
     private NodeConfig config() {
@@ -117,7 +126,8 @@ record NodeApis(
                         strands.lane("fetch timers"),
                         fetched,
                         config().network().maxFetchBytes(),
-                        rights));
+                        rights,
+                        ground.memory().pool(MemoryKind.FETCH_SESSIONS)));
         apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, workers()));
         apis.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(lookup));
         apis.add(ApiKeys.DELETE_RECORDS, new DeleteRecordsHandler(lookup, replicas.settings(), workers()));

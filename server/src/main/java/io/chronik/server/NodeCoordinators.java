@@ -1,6 +1,7 @@
 package io.chronik.server;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.groups.GroupSettings;
 import io.chronik.coordinators.groups.Groups;
@@ -18,6 +19,7 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.ReplicaCoordinatorLog;
 import io.chronik.server.groups.GroupApis;
+import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.partitions.LeadershipListener;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.partitions.TopicSettingsSource;
@@ -122,21 +124,30 @@ public final class NodeCoordinators implements AutoCloseable {
                         nodeId,
                         ground.config().settings().set(),
                         authorizer,
-                        ground.metrics().transactions()));
+                        ground.metrics().transactions(),
+                        ground.memory()));
     }
 
     /// Each with threads of its own.
-    private record Threaded(int nodeId, Map<String, String> settings, Authorizer authorizer, TransactionMeter meter)
+    private record Threaded(
+            int nodeId, Map<String, String> settings, Authorizer authorizer, TransactionMeter meter, NodeMemory memory)
             implements Machines {
         @Override
         public Groups groups(CoordinatorLog log) {
-            return new Groups(nodeId, GroupSettings.of(settings), log, authorizer);
+            return new Groups(nodeId, GroupSettings.of(settings), log, authorizer, memory.pool(MemoryKind.GROUPS));
         }
 
         @Override
         public Transactions transactions(
                 CoordinatorLog log, ProducerIds ids, MarkerWriter markers, IntSupplier version) {
-            return new Transactions(TransactionSettings.of(settings), log, ids, markers, version, meter);
+            return new Transactions(
+                    TransactionSettings.of(settings),
+                    log,
+                    ids,
+                    markers,
+                    version,
+                    meter,
+                    memory.pool(MemoryKind.TRANSACTIONS));
         }
     }
 

@@ -11,6 +11,7 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.membership.ClusterSearch;
+import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.EventLoops;
 import io.chronik.server.quorum.MetadataDirectory;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 record NodeGround(
         NodeConfig config,
         NodeMetrics metrics,
+        NodeMemory memory,
         Strands strands,
         MetadataDirectory directory,
         LogStore store,
@@ -65,8 +67,13 @@ record NodeGround(
                 config.listeners(), peers.port(), () -> OwnHost.of(config.cluster(), config.nodeId()));
         ownAddress.complete(internal);
         codecs.join(); // Before anything is founded or joined.
+        NodeMemory memory = new NodeMemory(
+                config.nodeId(),
+                Runtime.getRuntime().maxMemory(),
+                config.settings().set());
+        metrics.watch(memory);
         return new NodeGround(
-                config, metrics, strands, directory, store, new SystemClock(), loops, peers, tls, internal);
+                config, metrics, memory, strands, directory, store, new SystemClock(), loops, peers, tls, internal);
     }
 
     private record SyncListener(NodeMetrics metrics, FatalFailure fatal) implements DiskSyncer.Listener {

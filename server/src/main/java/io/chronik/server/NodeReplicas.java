@@ -21,6 +21,7 @@ record NodeReplicas(
     private static final long LOST_REPLICAS_MS = 2_000;
     private static final long COMPACTION_CHECK_MS = 15_000;
     private static final long LATE_TRANSACTIONS_MS = 30_000;
+    private static final long IDLE_PRODUCERS_MS = 30_000;
     private static final long QUARANTINE_CHECK_MS = 3_600_000;
 
     /// None is open yet: that comes with the metadata.
@@ -53,7 +54,8 @@ record NodeReplicas(
                 ground.clock(),
                 settings,
                 fetchers,
-                replication.lagTimeMaxMs()));
+                replication.lagTimeMaxMs(),
+                ground.memory()::pool));
         parts.opened(ground.store().syncer());
         parts.opened(fetchers);
         int longestMs = TransactionSettings.of(config.settings().set()).maxTimeoutMs();
@@ -70,6 +72,7 @@ record NodeReplicas(
         strands.every(config.cluster().replication().lagTimeMaxMs() / 2, upkeep::checkIsrs);
         strands.every(LOST_REPLICAS_MS, registry::giveUpLost);
         strands.every(COMPACTION_CHECK_MS, upkeep::compact);
+        strands.every(IDLE_PRODUCERS_MS, upkeep::forgetIdleProducers);
         strands.every(LATE_TRANSACTIONS_MS, () -> upkeep.tellLate(late));
         strands.every(
                 QUARANTINE_CHECK_MS,

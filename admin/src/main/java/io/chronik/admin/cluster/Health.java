@@ -19,8 +19,14 @@ public record Health(
         List<String> underReplicated) {
 
     public static Health of(Members members, PartitionHealth partitions) {
+        return of(members, partitions, List.of());
+    }
+
+    /// `limits`: the [MemoryWarnings].
+    public static Health of(Members members, PartitionHealth partitions, List<String> limits) {
         List<String> problems = problems(members, partitions);
         List<String> warnings = warnings(members, partitions);
+        warnings.addAll(limits);
         String served = warnings.isEmpty() ? "healthy" : "degraded";
         return new Health(
                 problems.isEmpty() ? served : "unhealthy",

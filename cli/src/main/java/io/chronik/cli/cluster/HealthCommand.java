@@ -2,6 +2,7 @@ package io.chronik.cli.cluster;
 
 import io.chronik.admin.cluster.Health;
 import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.MemoryWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.cli.client.ClientCommand;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,12 +28,15 @@ import picocli.CommandLine.Option;
 public final class HealthCommand extends ClientCommand {
     @Option(
             names = "--strict",
-            description = "Exit code 1 for warnings, too: a node is fenced, or a replica is not in sync.")
+            description =
+                    "Exit code 1 for warnings, too: a node is fenced, a replica is not in sync, or a memory limit is"
+                            + " nearly reached.")
     private boolean strict;
 
     @Override
     protected int run(Admin admin) {
-        Health health = Health.of(Members.of(admin), PartitionHealth.of(admin));
+        Members members = Members.of(admin);
+        Health health = Health.of(members, PartitionHealth.of(admin), MemoryWarnings.of(admin, members));
         output.show(health, out -> {
             out.println(health.status());
             out.println("NODES               " + health.nodes());

@@ -1,5 +1,6 @@
 package io.chronik.coordinators.groups;
 
+import io.chronik.coordinators.BatchBuffers;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -17,8 +18,8 @@ final class ChangingConfig extends AbstractConfig {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final String ASSIGNMENT_INTERVAL =
             GroupCoordinatorConfig.CONSUMER_GROUP_ASSIGNMENT_INTERVAL_MS_CONFIG;
-    private static final List<String> CHANGING =
-            List.of(ASSIGNMENT_INTERVAL, GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_CONFIG);
+    private static final String CACHED_BUFFER = GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_CONFIG;
+    private static final List<String> CHANGING = List.of(ASSIGNMENT_INTERVAL, CACHED_BUFFER);
 
     private final Map<String, String> started;
     private volatile Map<String, Integer> changed = Map.of();
@@ -49,6 +50,11 @@ final class ChangingConfig extends AbstractConfig {
                         ms,
                         getInt(GroupCoordinatorConfig.CONSUMER_GROUP_MIN_ASSIGNMENT_INTERVAL_MS_CONFIG),
                         getInt(GroupCoordinatorConfig.CONSUMER_GROUP_MAX_ASSIGNMENT_INTERVAL_MS_CONFIG)));
+        next.computeIfPresent(
+                CACHED_BUFFER,
+                (_, bytes) -> bytes == GroupCoordinatorConfig.CACHED_BUFFER_MAX_BYTES_DEFAULT
+                        ? BatchBuffers.maxCachedBytes(bytes)
+                        : bytes);
         changed = Map.copyOf(next);
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.coordinators.groups;
 
 import io.chronik.coordinators.CoordinatorShards;
+import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -18,20 +19,32 @@ final class GroupShards implements CoordinatorShards {
     private final GroupCoordinator library;
     private final ClassicMembers members;
     private final GroupConfigs configs;
+    private final GroupAdmission admission;
     private TopicMetadata topics = new TopicMetadata();
     /// The newest image that the library did not take.
     private @Nullable ClusterImage missed;
 
-    /// `library` is not started yet, and tells `members` of partitions that are unloaded.
-    GroupShards(GroupCoordinator library, ClassicMembers members, GroupConfigs configs, int partitionCount) {
+    /// `library` is not started yet, tells `members` of partitions that are unloaded, and keeps
+    /// `ledgers` up to date.
+    GroupShards(
+            GroupCoordinator library,
+            ClassicMembers members,
+            GroupConfigs configs,
+            GroupLedgers ledgers,
+            ShardPorts ports) {
         this.library = library;
         this.members = members;
         this.configs = configs;
-        library.startup(() -> partitionCount);
+        this.admission = new GroupAdmission(ledgers, ports.partitionCount(), ports.timer());
+        library.startup(ports::partitionCount);
     }
 
     GroupCoordinator library() {
         return library;
+    }
+
+    GroupAdmission admission() {
+        return admission;
     }
 
     /// Who waits for others of a classic group.
@@ -53,6 +66,7 @@ final class GroupShards implements CoordinatorShards {
     /// next image: a topic of which that one knows nothing any more may have offsets.
     @Override
     public void onImage(ClusterImage image) {
+        admission.onImage(image);
         configs.advanceTo(image, library);
         if (missed != null) tell(missed);
         missed = tell(image) ? null : image;
@@ -83,5 +97,6 @@ final class GroupShards implements CoordinatorShards {
     @Override
     public void shutdown() {
         library.shutdown();
+        admission.close();
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.coordinators.groups;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.base.PatternSize;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
@@ -10,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
@@ -46,7 +49,8 @@ import org.apache.kafka.server.authorizer.Authorizer;
 /// Answers are futures, completed on a coordinator thread: a change is answered when the high watermark covers
 /// it, and what is read is committed. They carry group errors in their data. They fail with a Kafka
 /// `ApiException` only when the groups as a whole are not there, COORDINATOR_NOT_AVAILABLE before the topic
-/// exists and after its coordinator was closed, and INVALID_REQUEST for texts that are too long to be told to others.
+/// exists and after its coordinator was closed, INVALID_REQUEST for texts that are too long to be told to others, and
+/// POLICY_VIOLATION for what exceeds the memory limit.
 public final class Groups {
     private final GroupSettings settings;
     private final Coordinator<GroupShards> coordinator;
@@ -57,16 +61,18 @@ public final class Groups {
                 settings,
                 log,
                 CoordinatorThreads.of("group"),
-                ports -> KafkaGroupCoordinator.on(ports, nodeId, settings, Optional.empty()));
+                ports -> KafkaGroupCoordinator.on(
+                        ports, nodeId, settings, Optional.empty(), MemoryPool.unlimited(MemoryKind.GROUPS)));
     }
 
-    /// `authorizer` says which of the topics that fit a pattern a member may know of.
-    public Groups(int nodeId, GroupSettings settings, CoordinatorLog log, Authorizer authorizer) {
+    /// `authorizer` says which of the topics that fit a pattern a member may know of. `memory` counts and
+    /// limits what the groups take.
+    public Groups(int nodeId, GroupSettings settings, CoordinatorLog log, Authorizer authorizer, MemoryPool memory) {
         this(
                 settings,
                 log,
                 CoordinatorThreads.of("group"),
-                ports -> KafkaGroupCoordinator.on(ports, nodeId, settings, Optional.of(authorizer)));
+                ports -> KafkaGroupCoordinator.on(ports, nodeId, settings, Optional.of(authorizer), memory));
     }
 
     Groups(
@@ -94,13 +100,18 @@ public final class Groups {
         return ask(shards -> {
             RequestTexts.check(request, context.clientId());
             long delayMs = settings.groups().classicGroupInitialRebalanceDelayMs();
-            return shards.members().join(shards.library(), context, request, delayMs);
+            return shards.admission()
+                    .join(
+                            request,
+                            context.clientId(),
+                            () -> shards.members().join(shards.library(), context, request, delayMs));
         });
     }
 
     public CompletableFuture<SyncGroupResponseData> syncGroup(
             AuthorizableRequestContext context, SyncGroupRequestData request) {
-        return ask(shards -> shards.members().sync(shards.library(), context, request));
+        return ask(shards ->
+                shards.admission().sync(request, () -> shards.members().sync(shards.library(), context, request)));
     }
 
     public CompletableFuture<HeartbeatResponseData> heartbeat(
@@ -117,7 +128,7 @@ public final class Groups {
 
     public CompletableFuture<ConsumerGroupHeartbeatResponseData> consumerGroupHeartbeat(
             AuthorizableRequestContext context, ConsumerGroupHeartbeatRequestData request) {
-        return call(groups -> {
+        return ask(shards -> {
             RequestTexts.check(request);
             RequestTexts.check("client id", context.clientId(), 0);
             String pattern = request.subscribedTopicRegex();
@@ -125,8 +136,24 @@ public final class Groups {
                     ? CompletableFuture.completedFuture(new ConsumerGroupHeartbeatResponseData()
                             .setErrorCode(Errors.INVALID_REGULAR_EXPRESSION.code())
                             .setErrorMessage("SubscribedTopicRegex repeats too much: use fewer or smaller {n,m}."))
-                    : groups.consumerGroupHeartbeat(context, request);
+                    : admittedHeartbeat(shards, context, request);
         });
+    }
+
+    /// This response has a field for the reason of a rejection, which the request's generic error leaves empty.
+    private static CompletableFuture<ConsumerGroupHeartbeatResponseData> admittedHeartbeat(
+            GroupShards shards, AuthorizableRequestContext context, ConsumerGroupHeartbeatRequestData request) {
+        try {
+            return shards.admission()
+                    .heartbeat(
+                            request,
+                            context.clientId(),
+                            () -> shards.library().consumerGroupHeartbeat(context, request));
+        } catch (PolicyViolationException rejected) {
+            return CompletableFuture.completedFuture(new ConsumerGroupHeartbeatResponseData()
+                    .setErrorCode(Errors.POLICY_VIOLATION.code())
+                    .setErrorMessage(rejected.getMessage()));
+        }
     }
 
     // ---- Offsets ----
@@ -134,18 +161,23 @@ public final class Groups {
     /// The topics and partitions in `request` exist: the caller has checked them.
     public CompletableFuture<OffsetCommitResponseData> commitOffsets(
             AuthorizableRequestContext context, OffsetCommitRequestData request) {
-        return call(groups -> {
+        return ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
-            return groups.commitOffsets(context, request, BufferSupplier.NO_CACHING);
+            return shards.admission()
+                    .commit(request, () -> shards.library().commitOffsets(context, request, BufferSupplier.NO_CACHING));
         });
     }
 
     /// Offsets that count when the producer's transaction is committed. The topics and partitions exist.
     public CompletableFuture<TxnOffsetCommitResponseData> commitTransactionalOffsets(
             AuthorizableRequestContext context, TxnOffsetCommitRequestData request) {
-        return call(groups -> {
+        return ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
-            return groups.commitTransactionalOffsets(context, request, BufferSupplier.NO_CACHING);
+            return shards.admission()
+                    .commit(
+                            request,
+                            () -> shards.library()
+                                    .commitTransactionalOffsets(context, request, BufferSupplier.NO_CACHING));
         });
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.coordinators.groups;
 
 import com.yammer.metrics.core.MetricsRegistry;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.ShardPorts;
 import java.util.Map;
 import java.util.Optional;
@@ -27,25 +28,29 @@ import org.apache.kafka.server.util.PartitionMetadataClient;
 final class KafkaGroupCoordinator {
     private KafkaGroupCoordinator() {}
 
-    static GroupShards on(ShardPorts ports, int nodeId, GroupSettings settings, Optional<Authorizer> authorizer) {
+    static GroupShards on(
+            ShardPorts ports, int nodeId, GroupSettings settings, Optional<Authorizer> authorizer, MemoryPool memory) {
         ClassicMembers members = new ClassicMembers(ports.timer());
+        GroupLedgers ledgers = new GroupLedgers(memory);
         return new GroupShards(
-                library(ports, members, nodeId, settings, authorizer),
+                library(ports, members, ledgers, nodeId, settings, authorizer),
                 members,
                 new GroupConfigs(nodeId, settings),
-                ports.partitionCount());
+                ledgers,
+                ports);
     }
 
     static GroupCoordinator library(
             ShardPorts ports,
             ClassicMembers members,
+            GroupLedgers ledgers,
             int nodeId,
             GroupSettings settings,
             Optional<Authorizer> authorizer) {
         Metrics metrics = new Metrics(ports.time());
         return new GroupCoordinatorService.Builder(nodeId, settings.groups())
-                .withWriter(ports.writer(members::letGo))
-                .withLoader(loader(ports, settings))
+                .withWriter(ledgers.watching(ports.writer(members::letGo)))
+                .withLoader(ledgers.watching(loader(ports, settings)))
                 .withTime(ports.time())
                 .withTimer(ports.timer())
                 .withCoordinatorRuntimeMetrics(new GroupCoordinatorRuntimeMetrics(metrics))

@@ -1,5 +1,6 @@
 package io.chronik.coordinators.transactions;
 
+import io.chronik.coordinators.BatchBuffers;
 import io.chronik.coordinators.ShardPorts;
 import java.time.Duration;
 import java.util.Objects;
@@ -64,7 +65,7 @@ record RuntimeParts(Function<CoordinatorRuntimeMetrics, CoordinatorEventProcesso
                 .withSerializer(serde)
                 .withAppendLingerMs(OptionalInt.empty())
                 .withExecutorService(executor)
-                .withCachedBufferMaxBytesSupplier(() -> BUFFER_BYTES)
+                .withCachedBufferMaxBytesSupplier(() -> BatchBuffers.maxCachedBytes(BUFFER_BYTES))
                 .build();
     }
 

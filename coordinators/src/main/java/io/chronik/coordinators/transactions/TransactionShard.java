@@ -1,5 +1,6 @@
 package io.chronik.coordinators.transactions;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.transactions.Decision.Answer;
 import io.chronik.coordinators.transactions.Decision.Change;
 import io.chronik.coordinators.transactions.Decision.EndFirst;
@@ -45,9 +46,11 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
             IntSupplier version,
             BiConsumer<String, Transaction> ending,
             BiConsumer<String, Transaction> timeOut,
-            TransactionMeter meter) {}
+            TransactionMeter meter,
+            MemoryPool memory) {}
 
     private final TimelineHashMap<String, Transaction> transactions;
+    private final TransactionMemory memory;
     private final CoordinatorTimer<CoordinatorRecord> timer;
     private final Time time;
     private final Surroundings surroundings;
@@ -66,6 +69,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
             Time time,
             Surroundings surroundings) {
         this.transactions = new TimelineHashMap<>(snapshots, 0);
+        this.memory = new TransactionMemory(snapshots, surroundings.memory);
         this.timer = timer;
         this.time = time;
         this.surroundings = surroundings;
@@ -89,13 +93,14 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         Written own = written;
         Transaction transaction =
                 own != null && own.record.equals(record) ? own.transaction : TransactionRecords.transaction(record);
-        if (transaction == null) transactions.remove(id);
-        else transactions.put(id, transaction);
+        Transaction before = transaction == null ? transactions.remove(id) : transactions.put(id, transaction);
+        memory.onChanged(id, before, transaction);
     }
 
     /// Goes on with what another node has begun.
     @Override
     public void onLoaded(CoordinatorMetadataImage image) {
+        memory.onLoaded();
         transactions.forEach((id, transaction) -> {
             if (transaction.isEnding()) surroundings.ending.accept(id, transaction);
             else if (transaction.status() == Transaction.Status.ONGOING) watch(id, transaction);
@@ -105,6 +110,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
 
     @Override
     public void onUnloaded() {
+        memory.onUnloaded();
         NotCoordinatorException gone = new NotCoordinatorException("another node coordinates this transaction");
         waiting.values().forEach(all -> all.forEach(each -> each.completeExceptionally(gone)));
         waiting.clear();
@@ -128,6 +134,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
 
     private <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> write(
             String id, Transaction next, Outcome<T> outcome) {
+        memory.admit(id, transactions.get(id), next);
         CompletableFuture<Void> committed = new CompletableFuture<>();
         if (next.status() == Transaction.Status.ONGOING && !isOngoing(transactions.get(id))) {
             watch(id, next);

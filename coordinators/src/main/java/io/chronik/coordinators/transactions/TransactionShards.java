@@ -1,5 +1,7 @@
 package io.chronik.coordinators.transactions;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.coordinators.transactions.MarkerWriter.End;
@@ -48,7 +50,13 @@ final class TransactionShards implements CoordinatorShards {
     private final Map<Integer, Integer> epochs = new ConcurrentHashMap<>();
 
     /// What the coordinator asks of others. `version` is the transaction version of the cluster.
-    record Services(ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter) {}
+    record Services(
+            ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter, MemoryPool memory) {
+        /// Without a memory limit.
+        Services(ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter) {
+            this(ids, markers, version, meter, MemoryPool.unlimited(MemoryKind.TRANSACTIONS));
+        }
+    }
 
     TransactionShards(ShardPorts ports, TransactionSettings settings, Services services, RuntimeParts parts) {
         this.topic = settings.stateTopic().name();
@@ -60,7 +68,7 @@ final class TransactionShards implements CoordinatorShards {
                 settings,
                 metrics,
                 new TransactionShard.Surroundings(
-                        settings, services.version, this::end, this::abortTimedOut, services.meter));
+                        settings, services.version, this::end, this::abortTimedOut, services.meter, services.memory));
     }
 
     private TopicPartition partitionOf(String id) {

@@ -1,5 +1,6 @@
 package io.chronik.coordinators.transactions;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
@@ -29,18 +30,20 @@ public final class Transactions {
     private final IntSupplier version;
     private final Coordinator<TransactionShards> coordinator;
 
-    /// `log` serves `__transaction_state`; `version` tells the transaction version of the cluster. Starts nothing.
+    /// `log` serves `__transaction_state`; `version` tells the transaction version of the cluster. `memory`
+    /// counts and limits what the transactional ids take. Starts nothing.
     public Transactions(
             TransactionSettings settings,
             CoordinatorLog log,
             ProducerIds ids,
             MarkerWriter markers,
             IntSupplier version,
-            TransactionMeter meter) {
+            TransactionMeter meter,
+            MemoryPool memory) {
         this(
                 settings,
                 log,
-                new TransactionShards.Services(ids, markers, version, meter),
+                new TransactionShards.Services(ids, markers, version, meter, memory),
                 CoordinatorThreads.of("transaction"),
                 RuntimeParts::threads);
     }

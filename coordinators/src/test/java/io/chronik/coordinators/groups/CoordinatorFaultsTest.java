@@ -5,6 +5,8 @@ import static io.chronik.coordinators.groups.GroupNode.errorOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.TopicImage;
@@ -60,11 +62,13 @@ class CoordinatorFaultsTest {
         onBuild.run();
         built.incrementAndGet();
         ClassicMembers members = new ClassicMembers(ports.timer());
+        GroupLedgers ledgers = new GroupLedgers(MemoryPool.unlimited(MemoryKind.GROUPS));
         return new GroupShards(
-                library.around(KafkaGroupCoordinator.library(ports, members, 1, settings, Optional.empty())),
+                library.around(KafkaGroupCoordinator.library(ports, members, ledgers, 1, settings, Optional.empty())),
                 members,
                 new GroupConfigs(1, settings),
-                ports.partitionCount());
+                ledgers,
+                ports);
     }
 
     @AfterEach

@@ -1,5 +1,7 @@
 package io.chronik.coordinators.groups;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
@@ -59,7 +61,11 @@ final class GroupNode implements AutoCloseable {
     }
 
     GroupNode(InMemoryCoordinatorLog log, Map<String, String> properties, VirtualTime time) {
-        this(log, groups(log, properties, CoordinatorThreads.of("group", time, () -> time)));
+        this(log, properties, time, MemoryPool.unlimited(MemoryKind.GROUPS));
+    }
+
+    GroupNode(InMemoryCoordinatorLog log, Map<String, String> properties, VirtualTime time, MemoryPool memory) {
+        this(log, groups(log, properties, CoordinatorThreads.of("group", time, () -> time), memory));
     }
 
     /// Metadata is worked out on `metadataThread`.
@@ -71,13 +77,18 @@ final class GroupNode implements AutoCloseable {
                 groups(
                         log,
                         Map.of(),
-                        new CoordinatorThreads(own.time(), own.timers(), own.loads(), metadataThread, 0)));
+                        new CoordinatorThreads(own.time(), own.timers(), own.loads(), metadataThread, 0),
+                        MemoryPool.unlimited(MemoryKind.GROUPS)));
     }
 
-    private static Groups groups(CoordinatorLog log, Map<String, String> properties, CoordinatorThreads threads) {
+    private static Groups groups(
+            CoordinatorLog log, Map<String, String> properties, CoordinatorThreads threads, MemoryPool memory) {
         GroupSettings settings = settings(properties);
         return new Groups(
-                settings, log, threads, ports -> KafkaGroupCoordinator.on(ports, 1, settings, Optional.empty()));
+                settings,
+                log,
+                threads,
+                ports -> KafkaGroupCoordinator.on(ports, 1, settings, Optional.empty(), memory));
     }
 
     static GroupSettings settings(Map<String, String> properties) {

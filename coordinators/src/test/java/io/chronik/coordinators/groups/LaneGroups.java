@@ -1,6 +1,8 @@
 package io.chronik.coordinators.groups;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
@@ -36,6 +38,7 @@ public final class LaneGroups {
 
     private static GroupShards shards(ShardPorts ports, int nodeId, GroupSettings settings, Supplier<Lane> lanes) {
         ClassicMembers members = new ClassicMembers(ports.timer());
+        GroupLedgers ledgers = new GroupLedgers(MemoryPool.unlimited(MemoryKind.GROUPS));
         Metrics registry = new Metrics(ports.time());
         GroupCoordinatorMetrics metrics =
                 new GroupCoordinatorMetrics(new com.yammer.metrics.core.MetricsRegistry(), registry);
@@ -47,8 +50,8 @@ public final class LaneGroups {
                 .withTimer(ports.timer())
                 .withLogPrefix("node " + nodeId)
                 .withEventProcessor(new LaneEvents(lanes))
-                .withPartitionWriter(ports.writer(members::letGo))
-                .withLoader(KafkaGroupCoordinator.loader(ports, settings))
+                .withPartitionWriter(ledgers.watching(ports.writer(members::letGo)))
+                .withLoader(ledgers.watching(KafkaGroupCoordinator.loader(ports, settings)))
                 .withCoordinatorShardBuilderSupplier(() -> new GroupCoordinatorShard.Builder(settings.groups(), configs)
                         .withAuthorizerPlugin(Optional.empty()))
                 .withWriteTimeout(Duration.ofMillis(settings.groups().offsetCommitTimeoutMs()))
@@ -69,6 +72,6 @@ public final class LaneGroups {
                 new KafkaGroupCoordinator.NoShareGroups(),
                 ports.timer(),
                 ports.time());
-        return new GroupShards(library, members, new GroupConfigs(nodeId, settings), ports.partitionCount());
+        return new GroupShards(library, members, new GroupConfigs(nodeId, settings), ledgers, ports);
     }
 }

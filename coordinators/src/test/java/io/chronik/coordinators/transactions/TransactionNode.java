@@ -2,6 +2,8 @@ package io.chronik.coordinators.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.InMemoryCoordinatorLog;
 import io.chronik.coordinators.LaneEvents;
@@ -37,6 +39,7 @@ final class TransactionNode {
     final VirtualLanes lanes = new VirtualLanes();
     final InMemoryCoordinatorLog log;
     final HeldMarkers markers = new HeldMarkers();
+    final MemoryPool memory = MemoryPool.unlimited(MemoryKind.TRANSACTIONS);
     final Transactions transactions;
 
     /// The transaction version of the cluster, which is also that of its producers.
@@ -77,7 +80,8 @@ final class TransactionNode {
                         () -> CompletableFuture.completedFuture(++lastProducerId),
                         markers,
                         () -> version,
-                        TransactionMeter.NONE),
+                        TransactionMeter.NONE,
+                        memory),
                 LaneThreads.of(lanes::lane, lanes.lane()),
                 _ -> new RuntimeParts(_ -> new LaneEvents(lanes::lane), new LaneExecutor(lanes.lane())));
     }

@@ -5,6 +5,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.controller.ConfigMessages.Wanted;
+import io.chronik.metadata.memory.MemoryLimits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -66,6 +67,7 @@ public final class AlterConfigs {
             SortedMap<String, String> set = new TreeMap<>();
             Set<String> removed = new HashSet<>();
             if (wanted.replaceAll()) removed.addAll(alteration.current(resource).keySet());
+            removed.remove(MemoryLimits.NODE_HEAP);
             for (ConfigChange change : wanted.changes()) {
                 String value = Objects.requireNonNullElse(change.value(), "");
                 switch (change.operation()) {

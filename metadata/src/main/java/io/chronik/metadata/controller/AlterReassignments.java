@@ -4,6 +4,8 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +30,11 @@ public final class AlterReassignments {
     private final ClusterImage image;
     private final boolean replicationFactorMayChange;
     private final IntPredicate mayLead;
+    private final MetadataAdmission admission;
     private final List<Command> commands = new ArrayList<>();
 
-    private AlterReassignments(ClusterImage image, boolean replicationFactorMayChange) {
+    private AlterReassignments(ClusterImage image, boolean replicationFactorMayChange, MemoryLimits memory) {
+        this.admission = new MetadataAdmission(image, memory);
         this.image = image;
         this.replicationFactorMayChange = replicationFactorMayChange;
         this.mayLead = new PartitionElections(image, _ -> false)::mayLead;
@@ -38,7 +42,13 @@ public final class AlterReassignments {
 
     public static Decision<AlterPartitionReassignmentsResponseData> decide(
             AlterPartitionReassignmentsRequestData request, ClusterImage image) {
-        AlterReassignments decision = new AlterReassignments(image, request.allowReplicationFactorChange());
+        return decide(request, image, MemoryLimits.NONE);
+    }
+
+    /// The same, within the memory limit of the nodes that get replicas.
+    public static Decision<AlterPartitionReassignmentsResponseData> decide(
+            AlterPartitionReassignmentsRequestData request, ClusterImage image, MemoryLimits memory) {
+        AlterReassignments decision = new AlterReassignments(image, request.allowReplicationFactorChange(), memory);
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
                 .setErrorMessage(null)
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
@@ -69,6 +79,7 @@ public final class AlterReassignments {
             PartitionImage state = topic.partitions().get(partition);
             Optional<PartitionImage> next =
                     asked.replicas() == null ? Optional.of(cancelled(state)) : move(state, asked.replicas());
+            next.ifPresent(one -> admission.admitMove(state, one));
             next.ifPresent(one -> commands.add(new Command.AssignPartition(topic.id(), partition, one)));
             return ApiError.NONE;
         } catch (ApiException refused) {

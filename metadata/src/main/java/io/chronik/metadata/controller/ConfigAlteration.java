@@ -5,7 +5,10 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
+import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +28,7 @@ final class ConfigAlteration {
 
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
+    private final MetadataAdmission admission;
     private final List<Command> commands = new ArrayList<>();
     private ClusterImage image;
 
@@ -32,6 +36,7 @@ final class ConfigAlteration {
         this.image = image;
         this.settings = settings;
         this.catalog = catalog;
+        this.admission = new MetadataAdmission(image, settings.memory());
     }
 
     List<Command> commands() {
@@ -75,13 +80,21 @@ final class ConfigAlteration {
         changed.entrySet().removeIf(entry -> entry.getValue().equals(current.get(entry.getKey())));
         gone.removeIf(name -> !current.containsKey(name));
         if (changed.isEmpty() && gone.isEmpty()) return;
-        add(new Command.SetConfig(resource, changed, gone.stream().sorted().toList()));
-        if (changed.containsKey(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG)) electLeaderless(resource);
         boolean ofNode = resource.type() == ConfigResource.Type.BROKER
                 && !resource.name().isEmpty();
-        if (ofNode && (changed.containsKey(DRAIN) || gone.contains(DRAIN))) {
-            drain(resource, "true".equalsIgnoreCase(changed.get(DRAIN)));
-        }
+        boolean drains = ofNode && "true".equalsIgnoreCase(changed.get(DRAIN));
+        if (drains) admission.admitDrain(nodeId(resource.name()));
+        admit(resource, changed, gone);
+        add(new Command.SetConfig(resource, changed, gone.stream().sorted().toList()));
+        if (changed.containsKey(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG)) electLeaderless(resource);
+        if (ofNode && (changed.containsKey(DRAIN) || gone.contains(DRAIN))) drain(resource, drains);
+    }
+
+    private void admit(ConfigResource resource, Map<String, String> changed, List<String> gone) {
+        Map<String, String> after = new HashMap<>(current(resource));
+        gone.forEach(after::remove);
+        after.putAll(changed);
+        admission.admitConfigs(resource, current(resource), after);
     }
 
     /// The setting of one node is the way to ask for it; the node's state is what it has become.
@@ -105,6 +118,9 @@ final class ConfigAlteration {
     }
 
     private void checkSetting(ConfigResource resource, String name, String value) {
+        boolean ofNode = resource.type() == ConfigResource.Type.BROKER
+                && !resource.name().isEmpty();
+        if (ofNode && name.equals(MemoryLimits.NODE_HEAP) && MemoryLimits.isHeap(value)) return;
         Optional<String> problem = ConfigCheck.problem(catalog, resource.type(), name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
     }

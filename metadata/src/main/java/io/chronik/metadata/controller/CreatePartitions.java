@@ -5,6 +5,8 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -30,8 +32,10 @@ public final class CreatePartitions {
     private final List<Command> commands = new ArrayList<>();
 
     private final PartitionQuota quota;
+    private final MetadataAdmission admission;
 
-    private CreatePartitions(ClusterImage image, PartitionQuota quota) {
+    private CreatePartitions(ClusterImage image, PartitionQuota quota, MemoryLimits memory) {
+        this.admission = new MetadataAdmission(image, memory);
         this.image = image;
         this.quota = quota;
     }
@@ -39,16 +43,16 @@ public final class CreatePartitions {
     /// @throws PolicyViolationException when the topics would grow by too many partitions together
     public static Decision<CreatePartitionsResponseData> decide(
             CreatePartitionsRequestData request, ClusterImage image) {
-        return decide(request, image, PartitionQuota.NONE);
+        return decide(request, image, PartitionQuota.NONE, MemoryLimits.NONE);
     }
 
-    /// The same, for somebody who may not make as many partitions as he likes.
+    /// The same, within the client's quota and the memory limit.
     public static Decision<CreatePartitionsResponseData> decide(
-            CreatePartitionsRequestData request, ClusterImage image, PartitionQuota quota) {
+            CreatePartitionsRequestData request, ClusterImage image, PartitionQuota quota, MemoryLimits memory) {
         if (additional(request, image) > CreateTopics.MAX_PARTITIONS_PER_REQUEST)
             throw new PolicyViolationException(
                     "More than " + CreateTopics.MAX_PARTITIONS_PER_REQUEST + " additional partitions in one request.");
-        CreatePartitions decision = new CreatePartitions(image, quota);
+        CreatePartitions decision = new CreatePartitions(image, quota, memory);
         CreatePartitionsResponseData response = new CreatePartitionsResponseData();
         Set<String> repeated = repeatedNames(request);
         for (String name : repeated) {
@@ -80,7 +84,7 @@ public final class CreatePartitions {
                             () -> new UnknownTopicOrPartitionException(Errors.UNKNOWN_TOPIC_OR_PARTITION.message()));
             int additional = additional(asked, topic.partitions().size());
             List<PartitionImage> added = partitions(asked, topic, additional);
-            quota.take(additional);
+            admission.admitPartitions(topic.name(), added, () -> quota.take(additional));
             ImageSnapshot.add(topic.id(), topic.partitions().size(), added, commands::add);
             return ApiError.NONE;
         } catch (ApiException refused) {

@@ -8,6 +8,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveSetting;
+import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,12 +48,17 @@ public final class CreateTopics {
 
     private static final int DEFAULT = -1;
     private static final int MAX_DEFAULT_REPLICATION_FACTOR = 3;
+    private static final int COORDINATOR_PARTITIONS = 50;
+    private static final Map<String, String> PARTITIONS_SETTINGS = Map.of(
+            Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.num.partitions",
+            Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.num.partitions");
 
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
     private final Map<String, String> namesByCollision;
     private final List<Command> commands = new ArrayList<>();
     private final PartitionQuota quota;
+    private final MetadataAdmission admission;
     /// Topics with the same inputs share one list, or the response to a large request would take many megabytes.
     private final Map<ConfigInputs, List<CreatableTopicConfigs>> describedConfigs = new HashMap<>();
     private ClusterImage image;
@@ -63,6 +69,7 @@ public final class CreateTopics {
     private CreateTopics(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, PartitionQuota quota) {
         this.image = image;
         this.quota = quota;
+        this.admission = new MetadataAdmission(image, settings.memory());
         this.settings = settings;
         this.catalog = catalog;
         this.namesByCollision = new HashMap<>();
@@ -119,12 +126,23 @@ public final class CreateTopics {
         Uuid id = ids.next(topic.name());
         SortedMap<String, String> configs = configs(topic);
         List<PartitionImage> partitions = partitions(topic, id);
-        quota.take(partitions.size());
+        Runnable takeQuota = () -> quota.take(partitions.size());
+        if (isCoordinatorTopic(topic.name(), partitions.size())) takeQuota.run();
+        else admission.admitTopic(topic.name(), partitions, configs, takeQuota);
         ImageSnapshot.create(topic.name(), id, partitions, configs, this::add);
         if (Topic.hasCollisionChars(topic.name())) {
             namesByCollision.put(Topic.unifyCollisionChars(topic.name()), topic.name());
         }
         return created(image.topic(id).orElseThrow());
+    }
+
+    /// Groups and transactions must work at the memory limit too, so their topics are created whatever it says.
+    private boolean isCoordinatorTopic(String name, int partitions) {
+        String setting = PARTITIONS_SETTINGS.get(name);
+        if (setting == null) return false;
+        String configured = settings.brokerProperties().get(setting);
+        return partitions
+                <= Math.max(COORDINATOR_PARTITIONS, configured == null ? 0 : Integer.parseInt(configured.strip()));
     }
 
     private CreatableTopicResult created(TopicImage topic) {

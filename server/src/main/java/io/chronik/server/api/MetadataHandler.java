@@ -47,8 +47,18 @@ public final class MetadataHandler implements ApiHandler {
             answer(request, describe(asked));
             return;
         }
-        Runnable answer = request.guarded(() -> answer(request, describe(asked)));
-        var _ = creation.createMissing(toCreate).whenComplete((_, _) -> answer.run());
+        var _ = creation.createMissing(toCreate)
+                .exceptionally(_ -> Set.of())
+                .thenAccept(rejected -> request.guarded(() -> answer(request, describe(asked, rejected)))
+                        .run());
+    }
+
+    private List<MetadataResponseTopic> describe(AskedTopics asked, Set<String> rejected) {
+        List<MetadataResponseTopic> topics = describe(asked);
+        for (MetadataResponseTopic topic : topics) {
+            if (rejected.contains(topic.name())) topic.setErrorCode(Errors.POLICY_VIOLATION.code());
+        }
+        return topics;
     }
 
     private Set<String> missing(AskedTopics asked) {

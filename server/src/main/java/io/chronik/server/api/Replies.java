@@ -23,11 +23,12 @@ final class Replies {
         });
     }
 
-    /// What is no mistake of ours is told in Kafka's words, but for what the operator can do about an old level.
+    /// What is no mistake of ours is told in Kafka's words, except where our message says what the operator
+    /// can do: about an old metadata version, or a limit.
     private static Throwable told(Throwable failure) {
         if (failure instanceof UnsupportedVersionException || failure.getCause() instanceof UnsupportedVersionException)
             return failure;
         Errors error = ErrorMapping.of(failure);
-        return error == Errors.UNKNOWN_SERVER_ERROR ? failure : error.exception();
+        return error == Errors.UNKNOWN_SERVER_ERROR || error == Errors.POLICY_VIOLATION ? failure : error.exception();
     }
 }

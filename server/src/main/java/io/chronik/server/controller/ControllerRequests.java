@@ -129,7 +129,8 @@ public final class ControllerRequests {
                             asked,
                             on,
                             STRICT_CREATE_PARTITIONS,
-                            quota -> CreatePartitions.decide(asked, on.newest(), quota),
+                            quota -> CreatePartitions.decide(
+                                    asked, on.newest(), quota, on.settings().memory()),
                             CreatePartitionsResponseData::setThrottleTimeMs),
                     CreatePartitionsResponse::new);
 
@@ -198,7 +199,8 @@ public final class ControllerRequests {
                     ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
                     WHEN_KNOWN,
                     AlterPartitionReassignmentsRequestData::timeoutMs,
-                    (asked, on) -> AlterReassignments.decide(asked, on.newest()),
+                    (asked, on) -> AlterReassignments.decide(
+                            asked, on.newest(), on.settings().memory()),
                     AlterPartitionReassignmentsResponse::new);
 
     public static final ControllerRequest<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData>

@@ -2,10 +2,12 @@ package io.chronik.server.controller;
 
 import static io.chronik.server.controller.ControllerRequest.Answered.WHEN_KNOWN;
 
+import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.security.AclChanges;
 import io.chronik.metadata.controller.security.Quotas;
 import io.chronik.metadata.controller.security.ScramUsers;
 import io.chronik.metadata.controller.security.Tokens;
+import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.server.controller.ControllerRequest.Work;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
@@ -41,7 +43,7 @@ final class UserRequests {
                     ApiKeys.CREATE_ACLS,
                     WHEN_KNOWN,
                     ControllerRequest::usual,
-                    (asked, on) -> AclChanges.create(asked, on.newest()),
+                    (asked, on) -> admitted(AclChanges.create(asked, on.newest()), on),
                     CreateAclsResponse::new);
 
     public static final ControllerRequest<DeleteAclsRequestData, DeleteAclsResponseData> DELETE_ACLS =
@@ -57,7 +59,7 @@ final class UserRequests {
                     ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
                     WHEN_KNOWN,
                     ControllerRequest::usual,
-                    (asked, on) -> ScramUsers.alter(asked, on.newest()),
+                    (asked, on) -> admitted(ScramUsers.alter(asked, on.newest()), on),
                     AlterUserScramCredentialsResponse::new);
 
     public static final ControllerRequest<AlterClientQuotasRequestData, AlterClientQuotasResponseData>
@@ -65,13 +67,14 @@ final class UserRequests {
                     ApiKeys.ALTER_CLIENT_QUOTAS,
                     WHEN_KNOWN,
                     ControllerRequest::usual,
-                    (asked, on) -> Quotas.alter(asked, on.newest()),
+                    (asked, on) ->
+                            Quotas.alter(asked, on.newest(), on.settings().memory()),
                     AlterClientQuotasResponse::new);
 
     public static final ControllerRequest<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData>
             CREATE_DELEGATION_TOKEN = new ControllerRequest<>(
                     ApiKeys.CREATE_DELEGATION_TOKEN,
-                    new Work.Decide<>((asked, on) -> tokens(asked, on).create(asked, Uuid.randomUuid())),
+                    new Work.Decide<>((asked, on) -> admitted(tokens(asked, on).create(asked, Uuid.randomUuid()), on)),
                     Tokens::response,
                     WHEN_KNOWN,
                     ControllerRequest::usual);
@@ -91,6 +94,12 @@ final class UserRequests {
                     ControllerRequest::usual,
                     (asked, on) -> tokens(asked, on).expire(asked),
                     ExpireDelegationTokenResponse::new);
+
+    /// Fails the whole request when what it adds exceeds a memory limit.
+    private static <A> Decision<A> admitted(Decision<A> decision, ControllerRequest.Grounds on) {
+        new MetadataAdmission(on.newest(), on.settings().memory()).admitSecurity(decision.commands());
+        return decision;
+    }
 
     private static Tokens tokens(ApiMessage asked, ControllerRequest.Grounds on) {
         return new Tokens(

@@ -1,6 +1,8 @@
 package io.chronik.server.fetch;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.FetchMeter;
 import io.chronik.server.api.LeaderHints;
@@ -38,8 +40,7 @@ public final class FetchHandler implements ApiHandler {
     private final int maxBytes;
     private final ReadRights rights;
 
-    /// `timers`: a lane of its own, for the ends of waits. `maxBytes`: the node's bound on a response
-    /// (fetch.max.bytes).
+    /// Without a memory limit for fetch sessions.
     public FetchHandler(
             PartitionLookup lookup,
             ReadReplicas replicas,
@@ -49,10 +50,34 @@ public final class FetchHandler implements ApiHandler {
             FetchMeter meter,
             int maxBytes,
             ReadRights rights) {
+        this(
+                lookup,
+                replicas,
+                leaders,
+                random,
+                timers,
+                meter,
+                maxBytes,
+                rights,
+                MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
+    }
+
+    /// `timers`: a lane of its own, for the ends of waits. `maxBytes`: the node's bound on a response
+    /// (fetch.max.bytes). `sessionMemory` counts and limits the fetch sessions.
+    public FetchHandler(
+            PartitionLookup lookup,
+            ReadReplicas replicas,
+            LeaderHints leaders,
+            RandomGenerator random,
+            Lane timers,
+            FetchMeter meter,
+            int maxBytes,
+            ReadRights rights,
+            MemoryPool sessionMemory) {
         this.rights = rights;
         this.reader = new PartitionReader(lookup, replicas);
         this.leaders = leaders;
-        this.sessions = new FetchSessions(random);
+        this.sessions = new FetchSessions(random, sessionMemory);
         this.timers = timers;
         this.meter = meter;
         this.maxBytes = maxBytes;
@@ -94,6 +119,10 @@ public final class FetchHandler implements ApiHandler {
         Errors misfit = session.get().update(fetch.data(), byTopicId);
         if (misfit != Errors.NONE) {
             answerError(request, misfit);
+            return;
+        }
+        if (!sessions.onUpdated(session.get(), timers.nowMs())) {
+            answerError(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
             return;
         }
         List<FetchTarget> targets = session.get().targets();

@@ -15,6 +15,10 @@ import org.apache.kafka.common.requests.FetchMetadata;
 /// What one client reads, remembered between its fetches (KIP-227). Requests of a session come one at a time (the epoch
 /// says so), yet perhaps from another connection, so its methods are synchronized; none of them blocks.
 final class FetchSession {
+    /// Estimated heap, rounded up from what `integration-tests/limits.sh` measures.
+    private static final long SESSION_BYTES = 300;
+    private static final long PARTITION_BYTES = 220;
+
     /// A target and what the client was last told about it.
     private static final class Remembered {
         FetchTarget target;
@@ -30,12 +34,29 @@ final class FetchSession {
     private final boolean usesTopicIds;
     /// In the order in which they are read: whoever got data goes to the end.
     private final Map<FetchTarget.Key, Remembered> partitions = new LinkedHashMap<>();
+    private long bytes;
     private int nextEpoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
 
     FetchSession(int id, boolean usesTopicIds, Collection<FetchTarget> targets) {
         this.id = id;
         this.usesTopicIds = usesTopicIds;
         for (FetchTarget target : targets) partitions.put(target.key(), new Remembered(target));
+        this.bytes = bytesOf(targets);
+    }
+
+    /// The estimated heap of a session for `targets`.
+    static long bytesOf(Collection<FetchTarget> targets) {
+        long total = SESSION_BYTES;
+        for (FetchTarget target : targets) total += bytesOf(target);
+        return total;
+    }
+
+    private static long bytesOf(FetchTarget target) {
+        return PARTITION_BYTES + 2L * target.topic().length();
+    }
+
+    synchronized long bytes() {
+        return bytes;
     }
 
     int id() {
@@ -55,14 +76,20 @@ final class FetchSession {
             for (FetchPartition partition : topic.partitions()) {
                 FetchTarget target = FetchTarget.of(topic, partition);
                 Remembered known = partitions.get(target.key());
-                if (known == null) partitions.put(target.key(), new Remembered(target));
-                else known.target = target;
+                if (known == null) {
+                    partitions.put(target.key(), new Remembered(target));
+                    bytes += bytesOf(target);
+                } else {
+                    known.target = target;
+                }
             }
         }
         // Last, as in Kafka: what is asked for and forgotten at once is forgotten.
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int partition : topic.partitions()) {
-                partitions.remove(new FetchTarget.Key(topic.topic(), topic.topicId(), partition));
+                Remembered forgotten =
+                        partitions.remove(new FetchTarget.Key(topic.topic(), topic.topicId(), partition));
+                if (forgotten != null) bytes -= bytesOf(forgotten.target);
             }
         }
         return Errors.NONE;

@@ -1,5 +1,6 @@
 package io.chronik.server.fetch;
 
+import io.chronik.base.MemoryPool;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,34 +8,67 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// The sessions of this node, bounded: a new one takes the place of the one that was idle longest, if that has been for
-/// a while; otherwise the client goes on without (KIP-227). Thread-safe by one short lock.
+/// a while; otherwise the client goes on without (KIP-227). They are bounded by their number and by their memory.
+/// Thread-safe by one short lock.
 final class FetchSessions {
     static final int MAX_SESSIONS = 1_000;
     private static final long EVICTABLE_AFTER_MS = 120_000;
 
-    private record Slot(FetchSession session, long lastUsedMs) {}
+    private record Slot(FetchSession session, long lastUsedMs, long bytes) {}
 
     /// In order of last use.
     private final Map<Integer, Slot> slots = new LinkedHashMap<>();
     private final RandomGenerator random;
+    private final MemoryPool memory;
 
-    FetchSessions(RandomGenerator random) {
+    FetchSessions(RandomGenerator random, MemoryPool memory) {
+        this.memory = memory;
         this.random = random;
     }
 
-    /// Empty when all slots are in use.
+    /// Empty when all slots are in use, or their memory is.
     synchronized Optional<FetchSession> create(boolean usesTopicIds, Collection<FetchTarget> targets, long nowMs) {
         if (slots.size() >= MAX_SESSIONS && !evictIdle(nowMs)) return Optional.empty();
+        long bytes = FetchSession.bytesOf(targets);
+        if (!makeRoom(bytes, nowMs)) return Optional.empty();
         int id = freeId();
         FetchSession session = new FetchSession(id, usesTopicIds, targets);
-        slots.put(id, new Slot(session, nowMs));
+        slots.put(id, new Slot(session, nowMs, bytes));
+        memory.add(bytes);
         return Optional.of(session);
+    }
+
+    /// The session's partitions may have changed. False when it has grown too much: then it is removed.
+    synchronized boolean onUpdated(FetchSession session, long nowMs) {
+        Slot slot = slots.get(session.id());
+        if (slot == null) return true;
+        long growth = session.bytes() - slot.bytes;
+        if (growth == 0) return true;
+        if (!makeRoom(growth, nowMs)) {
+            remove(session.id());
+            return false;
+        }
+        slots.put(session.id(), new Slot(session, slot.lastUsedMs, slot.bytes + growth));
+        memory.add(growth);
+        return true;
+    }
+
+    private boolean makeRoom(long bytes, long nowMs) {
+        while (!memory.fits(bytes)) {
+            if (slots.isEmpty() || !evictIdle(nowMs)) {
+                var _ = memory.reject("A fetch session (the consumer continues without one)", bytes);
+                return false;
+            }
+        }
+        return true;
     }
 
     private boolean evictIdle(long nowMs) {
         var oldest = slots.entrySet().iterator();
-        if (nowMs - oldest.next().getValue().lastUsedMs < EVICTABLE_AFTER_MS) return false;
+        Slot slot = oldest.next().getValue();
+        if (nowMs - slot.lastUsedMs < EVICTABLE_AFTER_MS) return false;
         oldest.remove();
+        memory.add(-slot.bytes);
         return true;
     }
 
@@ -47,11 +81,12 @@ final class FetchSessions {
     synchronized Optional<FetchSession> use(int id, long nowMs) {
         Slot slot = slots.remove(id);
         if (slot == null) return Optional.empty();
-        slots.put(id, new Slot(slot.session, nowMs));
+        slots.put(id, new Slot(slot.session, nowMs, slot.bytes));
         return Optional.of(slot.session);
     }
 
     synchronized void remove(int id) {
-        slots.remove(id);
+        Slot slot = slots.remove(id);
+        if (slot != null) memory.add(-slot.bytes);
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.server.metrics;
 import io.chronik.coordinators.transactions.TransactionMeter;
 import io.chronik.server.api.FetchMeter;
 import io.chronik.server.api.ProduceMeter;
+import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.net.NetListener;
 import io.chronik.server.partitions.LeadershipListener;
@@ -23,10 +24,12 @@ import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// All metrics of a node. The meters are counted into from anywhere; the Prometheus library and the JVM's metrics are
 /// loaded by the first scrape, and what others know is asked for by each scrape.
@@ -67,8 +70,14 @@ public final class NodeMetrics {
     private final RaftChannelMeters raftChannel = new RaftChannelMeters();
     private volatile IntSupplier timeoutFactor = () -> 1;
 
+    private volatile Supplier<List<NodeMemory.Use>> memory = List::of;
+
     public NodeMetrics(MetricsSource source) {
         this.source = source;
+    }
+
+    public void watch(NodeMemory limited) {
+        memory = limited::uses;
     }
 
     /// For [io.chronik.server.net.Network].
@@ -184,6 +193,7 @@ public final class NodeMetrics {
                 timeoutFactor.getAsInt());
         logins.collect(families);
         limits.collect(families);
+        MemoryFamilies.collect(families, memory.get());
         certificates.collect(families, Instant.now());
         raftChannel.collect(families);
         Jvm.THREADS.collect(families);

@@ -1,6 +1,8 @@
 package io.chronik.server.partitions;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.log.LogFailure;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
@@ -57,7 +59,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private final GivenUpReplicas givenUp;
     private final FormerTopics formerTopics = new FormerTopics();
 
-    /// `lanes` makes a lane by its name; `workers` may block on the disk. `maxLagMs`: `replica.lag.time.max.ms`.
+    /// Without memory limits.
     public PartitionRegistry(
             int nodeId,
             LogStore store,
@@ -67,6 +69,21 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             TopicSettingsSource settings,
             PartitionPeers peers,
             long maxLagMs) {
+        this(nodeId, store, lanes, workers, wallClock, settings, peers, maxLagMs, MemoryPool::unlimited);
+    }
+
+    /// `lanes` makes a lane by its name; `workers` may block on the disk. `maxLagMs`: `replica.lag.time.max.ms`.
+    /// `memory` has the pools that count and limit the producers and the indexes of all replicas.
+    public PartitionRegistry(
+            int nodeId,
+            LogStore store,
+            Function<String, Lane> lanes,
+            Executor workers,
+            WallClock wallClock,
+            TopicSettingsSource settings,
+            PartitionPeers peers,
+            long maxLagMs,
+            Function<MemoryKind, MemoryPool> memory) {
         this.nodeId = nodeId;
         this.store = store;
         this.workers = workers;
@@ -74,8 +91,8 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         this.settings = settings;
         this.givenUp = new GivenUpReplicas(
                 nodeId, store, wallClock, new OfThisNode(), lanes.apply("replicas that are given up"));
-        this.opening = new ReplicaOpening(nodeId, store, lanes, wallClock, peers, maxLagMs, givenUp);
-        this.upkeep = new PartitionUpkeep(store, all());
+        this.opening = new ReplicaOpening(nodeId, store, lanes, wallClock, peers, maxLagMs, givenUp, memory);
+        this.upkeep = new PartitionUpkeep(store, all(), memory.apply(MemoryKind.PRODUCERS));
     }
 
     public PartitionUpkeep upkeep() {

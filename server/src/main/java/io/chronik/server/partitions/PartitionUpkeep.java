@@ -1,5 +1,6 @@
 package io.chronik.server.partitions;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.log.Compaction;
 import io.chronik.log.LogFailure;
 import io.chronik.log.LogStore;
@@ -15,11 +16,17 @@ import org.slf4j.LoggerFactory;
 public final class PartitionUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionUpkeep.class);
 
+    /// Longer than the Java client and librdkafka retry a batch by default.
+    private static final long IDLE_PRODUCER_MS = 300_000;
+    private static final double NEARLY_FULL = 0.75;
+
     private final LogStore store;
     private final Collection<Partition> partitions;
+    private final MemoryPool producers;
 
     /// `partitions`: a view of those that are open.
-    PartitionUpkeep(LogStore store, Collection<Partition> partitions) {
+    PartitionUpkeep(LogStore store, Collection<Partition> partitions, MemoryPool producers) {
+        this.producers = producers;
         this.store = store;
         this.partitions = partitions;
     }
@@ -32,6 +39,13 @@ public final class PartitionUpkeep {
                 partition.lane().execute(partition::checkIsr);
             }
         }
+    }
+
+    /// When producer state nears its memory limit, drops that of idle producers to make room for new ones.
+    public void forgetIdleProducers() {
+        if (producers.usedBytes() <= producers.limit().bytes() * NEARLY_FULL) return;
+        for (Partition partition : partitions)
+            partition.lane().execute(() -> partition.forgetProducersIdleFor(IDLE_PRODUCER_MS));
     }
 
     /// Looks for transactions that nobody will end.

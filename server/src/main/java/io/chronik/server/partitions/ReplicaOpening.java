@@ -1,6 +1,8 @@
 package io.chronik.server.partitions;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.log.LogSettings;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
@@ -23,7 +25,8 @@ record ReplicaOpening(
         WallClock wallClock,
         PartitionPeers peers,
         long maxLagMs,
-        GivenUpReplicas givenUp) {
+        GivenUpReplicas givenUp,
+        Function<MemoryKind, MemoryPool> memory) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaOpening.class);
 
     record Settings(LogSettings log, int minInSync) {}
@@ -45,6 +48,8 @@ record ReplicaOpening(
                     .log("the partition's log is damaged; its intact parts are served");
             if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
         }
+        log.countProducersIn(memory.apply(MemoryKind.PRODUCERS));
+        log.countIndexesIn(memory.apply(MemoryKind.INDEXES));
         return Optional.of(new Partition(
                 id,
                 nodeId,

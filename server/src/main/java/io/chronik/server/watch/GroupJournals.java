@@ -7,8 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// The journals of the groups that this node coordinates. Any thread.
 final class GroupJournals {
-    /// More groups have none.
-    private static final int MAX_GROUPS = 2_000;
+    /// More groups have none. A full journal takes about 50 KB, so a small heap has room for fewer.
+    private static final int MAX_GROUPS =
+            (int) Math.min(2_000, Runtime.getRuntime().maxMemory() / (512 * 1024));
 
     private final Map<String, GroupJournal> journals = new ConcurrentHashMap<>();
 

@@ -3,6 +3,9 @@ package io.chronik.server.fetch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryLimit;
+import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.api.LeaderHints;
 import io.chronik.server.api.PartitionLookup;
@@ -28,6 +31,7 @@ class FetchSessionTest {
     private static final short BY_NAME = 12;
     private static final short BY_ID = 13;
 
+    private final MemoryPool memory = MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS);
     private final FetchHandler handler = new FetchHandler(
             new PartitionLookup(() -> ClusterImage.EMPTY, _ -> Optional.empty()),
             new ReadReplicas(1, () -> ClusterImage.EMPTY, false),
@@ -36,7 +40,8 @@ class FetchSessionTest {
             new VirtualTime().lane(),
             new SilentMeter(),
             1 << 20,
-            ReadRights.ALL);
+            ReadRights.ALL,
+            memory);
 
     private FetchResponseData fetch(short version, FetchRequestData request) {
         return ((FetchResponse) RecordedRequest.ask(handler, ApiKeys.FETCH, version, request)).data();
@@ -63,6 +68,25 @@ class FetchSessionTest {
 
     private static Errors error(FetchResponseData response) {
         return Errors.forCode(response.errorCode());
+    }
+
+    @Test
+    void beyondTheMemoryLimitAConsumerIsServedWithoutASession() {
+        // Given
+        memory.setLimit(new MemoryLimit(MemoryKind.FETCH_SESSIONS, 1, 200_000, 1, 1));
+        int session = fetch(BY_NAME, request(0, 0, "a")).sessionId();
+        String longName = "x".repeat(1_000);
+
+        // When
+        FetchResponseData another = fetch(BY_NAME, request(0, 0, longName));
+        FetchResponseData grown = fetch(BY_NAME, request(session, 1, longName));
+
+        // Then
+        assertThat(session).isPositive();
+        assertThat(another.sessionId()).isZero();
+        assertThat(topics(another)).containsExactly(longName);
+        assertThat(error(grown)).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND);
+        assertThat(memory.usedBytes()).isZero();
     }
 
     @Test

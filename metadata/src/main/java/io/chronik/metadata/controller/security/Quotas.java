@@ -5,6 +5,8 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataLevels;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
@@ -38,22 +41,29 @@ public final class Quotas {
 
     public static Decision<AlterClientQuotasResponseData> alter(
             AlterClientQuotasRequestData request, ClusterImage image) {
+        return alter(request, image, MemoryLimits.NONE);
+    }
+
+    /// The same, within the memory limit.
+    public static Decision<AlterClientQuotasResponseData> alter(
+            AlterClientQuotasRequestData request, ClusterImage image, MemoryLimits memory) {
         Quotas quotas = new Quotas(image.security());
         request.entries().forEach(quotas::alter);
-        quotas.checkLevel(image);
+        quotas.admit(image, new MetadataAdmission(image, memory));
         AlterClientQuotasResponseData response = new AlterClientQuotasResponseData();
         quotas.results.forEach((entity, error) -> response.entries().add(result(entity, error)));
         return new Decision<>(request.validateOnly() ? List.of() : List.copyOf(quotas.commands.values()), response);
     }
 
     /// The library's answer to a request that fails as a whole has no words of ours.
-    private void checkLevel(ClusterImage image) {
+    private void admit(ClusterImage image, MetadataAdmission admission) {
         commands.entrySet().removeIf(change -> {
             try {
                 MetadataLevels.OF_THIS_RELEASE.check(change.getValue(), image);
+                admission.admitSecurity(List.of(change.getValue()));
                 return false;
-            } catch (UnsupportedVersionException refused) {
-                results.put(change.getKey(), new ApiError(Errors.UNSUPPORTED_VERSION, refused.getMessage()));
+            } catch (UnsupportedVersionException | PolicyViolationException refused) {
+                results.put(change.getKey(), new ApiError(Errors.forException(refused), refused.getMessage()));
                 return true;
             }
         });

@@ -1,0 +1,46 @@
+package io.chronik.admin.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.Answers;
+import io.chronik.admin.Failure;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
+
+/// The memory limits that are nearly reached, as Chronik's nodes describe them in a read-only setting.
+public final class MemoryWarnings {
+    private static final String SETTING = "chronik.memory.warnings";
+    private static final int TIMEOUT_MS = 2_000;
+
+    private MemoryWarnings() {}
+
+    /// Each once. A node adds none when it is not Chronik, does not answer in time, or denies DESCRIBE_CONFIGS.
+    public static List<String> of(Admin admin, Members members) {
+        List<ConfigResource> nodes = members.active().stream()
+                .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
+                .toList();
+        var configs = admin.describeConfigs(nodes, new DescribeConfigsOptions().timeoutMs(TIMEOUT_MS))
+                .values();
+        return nodes.stream()
+                .flatMap(node -> warnings(requireNonNull(configs.get(node))))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> warnings(KafkaFuture<Config> config) {
+        try {
+            ConfigEntry entry = Answers.await(config).get(SETTING);
+            return entry == null || entry.value() == null
+                    ? Stream.empty()
+                    : entry.value().lines();
+        } catch (Failure unanswered) {
+            return Stream.empty();
+        }
+    }
+}

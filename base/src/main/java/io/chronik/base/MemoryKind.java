@@ -1,0 +1,56 @@
+package io.chronik.base;
+
+/// The kinds of state that clients can add to a node's heap. Each has its own limit, a percentage of the smallest heap
+/// in the cluster, so that filling one does not block the others (ADR 0063).
+public enum MemoryKind {
+    TOPICS("topics", "topics and partitions", 30, "Delete topics"),
+    CONFIGS("configs", "topic and group configs", 3, "Remove configs"),
+    ACLS("acls", "ACLs", 4, "Delete ACLs"),
+    USERS("users", "SCRAM users and quotas", 2, "Delete users or quotas"),
+    TOKENS("tokens", "delegation tokens", 1, "Expire tokens"),
+    GROUPS("groups", "groups, their members and offsets", 10, "Delete groups or offsets"),
+    TRANSACTIONS("transactions", "transactional ids", 3, "Lower transactional.id.expiration.ms"),
+    PRODUCERS("producers", "idempotent producers", 5, "Reuse producers (idle ones are dropped after 5 minutes)"),
+    FETCH_SESSIONS("fetch.sessions", "fetch sessions", 3, "Run fewer consumers"),
+    INDEXES("indexes", "the indexes of active segments", 4, "Lower segment.bytes");
+
+    private final String key;
+    private final String contents;
+    private final double defaultPercent;
+    private final String remedy;
+
+    MemoryKind(String key, String contents, double defaultPercent, String remedy) {
+        this.key = key;
+        this.contents = contents;
+        this.defaultPercent = defaultPercent;
+        this.remedy = remedy;
+    }
+
+    /// Its name in settings and metrics.
+    public String key() {
+        return key;
+    }
+
+    public String setting() {
+        return "chronik.memory." + key + ".percent";
+    }
+
+    public double defaultPercent() {
+        return defaultPercent;
+    }
+
+    /// False where the node degrades at the limit, and clients see no error.
+    public boolean rejectsClients() {
+        return this != FETCH_SESSIONS && this != INDEXES;
+    }
+
+    /// What it counts, as a plural for messages.
+    public String contents() {
+        return contents;
+    }
+
+    /// How to free some of it, as the start of a sentence.
+    String remedy() {
+        return remedy;
+    }
+}

@@ -1,0 +1,147 @@
+package io.chronik.metadata.memory;
+
+import io.chronik.base.MemoryKind;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.security.DelegationToken;
+import io.chronik.metadata.security.ScramKeys;
+import io.chronik.metadata.security.SecurityImage;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/// Estimates of the heap that each part of the metadata takes on a node, with everything that the node derives from
+/// it. They are rounded up from what `integration-tests/limits.sh` measures. A character counts as two bytes, which it
+/// takes in a string that is not Latin-1.
+public final class MetadataCosts {
+    /// The kinds that are metadata, and so the controller's to admit.
+    public static final Set<MemoryKind> KINDS =
+            Set.of(MemoryKind.TOPICS, MemoryKind.CONFIGS, MemoryKind.ACLS, MemoryKind.USERS, MemoryKind.TOKENS);
+
+    /// On every node.
+    private static final long TOPIC_BYTES = 1_500;
+    /// On every node: in the image, and in the group coordinator's copy of it.
+    private static final long PARTITION_BYTES = 500;
+    /// On a node that has a replica: an open log that has been written to, with its first producer. Empty replicas
+    /// count the same, because a write to an existing partition is never rejected for lack of memory.
+    static final long REPLICA_BYTES = 5_000;
+
+    private static final long TOPIC_CONFIGS_BYTES = 300;
+    /// The group coordinator keeps every setting of a group that has one of its own.
+    private static final long GROUP_CONFIGS_BYTES = 3_000;
+    private static final long CONFIG_BYTES = 200;
+    /// A list of throttled replicas is also kept as a set of numbers.
+    private static final long THROTTLED_CHARACTER_BYTES = 16;
+    private static final long ACL_BYTES = 800;
+    private static final long CREDENTIAL_BYTES = 700;
+    private static final long QUOTA_ENTITY_BYTES = 600;
+    private static final long QUOTA_BYTES = 300;
+    private static final long TOKEN_BYTES = 400;
+    private static final long PRINCIPAL_BYTES = 130;
+
+    private MetadataCosts() {}
+
+    /// What `kind` takes on the node where it takes most; 0 for a kind that is not metadata. Visits each object.
+    public static long usedBytes(MemoryKind kind, ClusterImage image) {
+        SecurityImage security = image.security();
+        return switch (kind) {
+            case TOPICS ->
+                topics(image) + REPLICA_BYTES * max(replicaCounts(image).values());
+            case CONFIGS -> sum(image.configs().entrySet(), entry -> configs(entry.getKey(), entry.getValue()));
+            case ACLS -> sum(security.acls(), MetadataCosts::acl);
+            case USERS ->
+                sum(security.credentials().entrySet(), user -> credentials(user.getKey(), user.getValue()))
+                        + sum(security.quotas().entrySet(), entry -> quotas(entry.getKey(), entry.getValue()));
+            case TOKENS -> sum(security.tokens().values(), MetadataCosts::token);
+            case GROUPS, TRANSACTIONS, PRODUCERS, FETCH_SESSIONS, INDEXES -> 0;
+        };
+    }
+
+    /// Without their replicas.
+    static long topics(ClusterImage image) {
+        return sum(
+                image.topicsById().values(),
+                topic -> topic(topic.name()) + partitions(topic.partitions().size()));
+    }
+
+    /// By node id.
+    static Map<Integer, Long> replicaCounts(ClusterImage image) {
+        Map<Integer, Long> counts = new HashMap<>();
+        for (int node : image.replicas().counts().keySet())
+            counts.put(node, image.replicas().replicasOn(node));
+        return counts;
+    }
+
+    static long topic(String name) {
+        return TOPIC_BYTES + text(name);
+    }
+
+    static long partitions(int count) {
+        return PARTITION_BYTES * count;
+    }
+
+    /// Those of nodes are free: their number is bounded, and an operator needs them to raise a limit.
+    static long configs(ConfigResource resource, Map<String, String> configs) {
+        if (configs.isEmpty() || resource.type() == ConfigResource.Type.BROKER) return 0;
+        long bytes = resource.type() == ConfigResource.Type.GROUP ? GROUP_CONFIGS_BYTES : TOPIC_CONFIGS_BYTES;
+        return bytes + text(resource.name()) + sum(configs.entrySet(), one -> config(one.getKey(), one.getValue()));
+    }
+
+    private static long config(String name, String value) {
+        boolean throttled = name.endsWith(".throttled.replicas");
+        return CONFIG_BYTES + name.length() + (throttled ? THROTTLED_CHARACTER_BYTES * value.length() : text(value));
+    }
+
+    static long acl(AclBinding acl) {
+        return ACL_BYTES
+                + text(acl.pattern().name())
+                + text(acl.entry().principal())
+                + text(acl.entry().host());
+    }
+
+    static long credentials(String user, Map<ScramMechanism, ScramKeys> credentials) {
+        return sum(
+                credentials.values(),
+                keys -> CREDENTIAL_BYTES + text(user) + keys.salt().bytes().length);
+    }
+
+    static long quotas(ClientQuotaEntity entity, Map<String, Double> quotas) {
+        if (quotas.isEmpty()) return 0;
+        return QUOTA_ENTITY_BYTES
+                + QUOTA_BYTES * quotas.size()
+                + sum(entity.entries().values(), MetadataCosts::text);
+    }
+
+    static long token(DelegationToken token) {
+        return TOKEN_BYTES
+                + principal(token.owner())
+                + principal(token.requester())
+                + sum(token.renewers(), MetadataCosts::principal);
+    }
+
+    private static long principal(KafkaPrincipal principal) {
+        return PRINCIPAL_BYTES + text(principal.getPrincipalType()) + text(principal.getName());
+    }
+
+    private static long text(@Nullable String text) {
+        return text == null ? 0 : 2L * text.length();
+    }
+
+    static long max(Collection<Long> numbers) {
+        return numbers.isEmpty() ? 0 : Collections.max(numbers);
+    }
+
+    static <T> long sum(Iterable<T> items, ToLongFunction<T> bytes) {
+        long sum = 0;
+        for (T item : items) sum += bytes.applyAsLong(item);
+        return sum;
+    }
+}
