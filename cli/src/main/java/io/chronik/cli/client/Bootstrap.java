@@ -9,6 +9,8 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.utils.Utils;
 
 /// The nodes to connect to first, as somebody wrote them. `origin` is where, for messages.
@@ -41,32 +43,38 @@ record Bootstrap(String origin, String text) {
         return part + " is not HOST:PORT, as in localhost:9092";
     }
 
-    /// Kafka's clients try a refused connection again until their time-out; a person wants to know at once.
-    void requireListener() {
+    /// Kafka's clients try a refused connection again until their timeout; a person wants to know at once. `mismatch`
+    /// gets each new connection with its host name, and says why the client cannot use that listener.
+    void requireListener(BiFunction<Socket, String, Optional<String>> mismatch) {
         List<String> reasons = new ArrayList<>();
+        List<String> mismatches = new ArrayList<>();
         IOException last = null;
         for (String address : addresses()) {
-            try {
-                connect(address);
-                return;
+            try (Socket socket = connect(address)) {
+                Optional<String> found = mismatch.apply(socket, Utils.getHost(address));
+                if (found.isEmpty()) return;
+                mismatches.add(found.get());
             } catch (IOException e) {
                 last = e;
                 reasons.add(address + ": " + reason(e));
             }
         }
+        if (!mismatches.isEmpty()) throw new Failure(mismatches.getFirst());
         throw new Failure(
                 "cannot connect to " + String.join("; ", reasons)
                         + "; start a node with `chronik start`, or name one with -b HOST:PORT or CHRONIK_BOOTSTRAP",
                 last);
     }
 
-    private static void connect(String address) throws IOException {
+    private static Socket connect(String address) throws IOException {
         IOException last = new UnknownHostException(address);
         for (InetAddress host : InetAddress.getAllByName(Utils.getHost(address))) {
-            try (Socket socket = new Socket()) {
+            Socket socket = new Socket();
+            try {
                 socket.connect(new InetSocketAddress(host, Utils.getPort(address)), CONNECT_TIMEOUT_MS);
-                return;
+                return socket;
             } catch (IOException e) {
+                socket.close();
                 last = e;
             }
         }

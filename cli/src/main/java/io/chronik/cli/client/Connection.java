@@ -1,11 +1,14 @@
 package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
+import io.chronik.server.security.tls.BadKeys;
+import io.chronik.server.security.tls.ClientKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.utils.Utils;
@@ -57,6 +60,9 @@ public final class Connection {
     /// The file that counts when nobody names one, if it is there.
     private @Nullable Path usualFile;
 
+    /// A command may make several clients; one check is enough.
+    private volatile boolean protocolChecked;
+
     /// Takes the properties in `file`, if there is such a file, when neither the command line nor the environment names
     /// one.
     public void otherwise(Path file) {
@@ -72,16 +78,27 @@ public final class Connection {
         return Admin.create(clientProperties());
     }
 
-    /// The properties for any Kafka client, after checking that some node listens.
+    /// The properties for any Kafka client, after checking that some node listens with their `security.protocol`.
     public Map<String, Object> clientProperties() {
         ClientProperties given = given(System.getenv());
         LoginCheck.of(given);
         Bootstrap nodes = bootstrap(given, System.getenv());
         Map<String, Object> all = usualProperties();
-        all.putAll(given.values());
+        Map<String, String> values = withReadableKey(given.values());
+        all.putAll(values);
         all.put(BOOTSTRAP_PROPERTY, String.join(",", addresses(nodes)));
-        nodes.requireListener();
+        nodes.requireListener(protocolChecked ? (_, _) -> Optional.empty() : new ProtocolCheck(values)::mismatch);
+        protocolChecked = true;
         return all;
+    }
+
+    private static Map<String, String> withReadableKey(Map<String, String> values) {
+        if (!values.getOrDefault("security.protocol", "").endsWith("SSL")) return values;
+        try {
+            return ClientKeys.inline(values);
+        } catch (BadKeys bad) {
+            throw new Failure(String.valueOf(bad.getMessage()), bad);
+        }
     }
 
     private Map<String, Object> usualProperties() {

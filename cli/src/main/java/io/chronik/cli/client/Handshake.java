@@ -48,7 +48,7 @@ public final class Handshake {
             plain.connect(new InetSocketAddress(host, port), PATIENCE_MS);
             plain.setSoTimeout(PATIENCE_MS);
             plain.getOutputStream().write(QUESTION);
-            return plain.getInputStream().read() >= 0;
+            return plain.getInputStream().read() == 0; // The first byte of a size; that of a TLS alert is 21.
         } catch (IOException refused) {
             return false;
         }

@@ -1,12 +1,9 @@
 package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -15,17 +12,13 @@ import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
-import org.apache.kafka.common.requests.RequestHeader;
 
 /// Finds out after a time-out whose answer is missing. The clients do not say: they ask a first node where all are, and
 /// then wait for an address that the cluster has named and that nobody answers at.
 public final class Unanswered {
     private static final int PATIENCE_MS = 1_500;
-    private static final int LONGEST_ANSWER_BYTES = 1 << 20;
     private static final short VERSION = 0;
 
     private Unanswered() {}
@@ -64,8 +57,7 @@ public final class Unanswered {
         for (InetSocketAddress address : addresses(bootstrap)) {
             try {
                 if (certificates(address).isEmpty())
-                    return Optional.of("there is no TLS at " + address.getHostString() + ":" + address.getPort()
-                            + "; security.protocol must be PLAINTEXT or SASL_PLAINTEXT there");
+                    return Optional.of(ProtocolCheck.noTls(address.getHostString() + ":" + address.getPort()));
             } catch (IOException e) {
                 // The next one may answer.
             }
@@ -98,8 +90,7 @@ public final class Unanswered {
                         .findFirst();
             } catch (IOException | RuntimeException e) {
                 if (speaksTls(address))
-                    return Optional.of(address.getHostString() + ":" + address.getPort() + " takes TLS only; name the"
-                            + " file with the properties for it: --command-config FILE or CHRONIK_COMMAND_CONFIG");
+                    return Optional.of(ProtocolCheck.tlsOnly(address.getHostString() + ":" + address.getPort()));
             }
         }
         return Optional.of(bootstrap + " accepts connections and does not answer; is it a Kafka listener, and does it"
@@ -107,24 +98,13 @@ public final class Unanswered {
     }
 
     private static List<Node> nodes(InetSocketAddress address) throws IOException {
-        RequestHeader header = new RequestHeader(ApiKeys.DESCRIBE_CLUSTER, VERSION, "chronik-cli", 1);
-        ByteBuffer request = new DescribeClusterRequest.Builder(new DescribeClusterRequestData())
-                .build(VERSION)
-                .serializeWithHeader(header);
+        var request = new DescribeClusterRequest.Builder(new DescribeClusterRequestData()).build(VERSION);
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(PATIENCE_MS);
             socket.connect(address, PATIENCE_MS);
-            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-            out.writeInt(request.remaining());
-            out.write(request.array(), request.arrayOffset() + request.position(), request.remaining());
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            int length = in.readInt();
-            if (length < 0 || length > LONGEST_ANSWER_BYTES) {
-                throw new IOException("an answer of " + length + " bytes");
-            }
-            ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(length));
-            var parsed = (DescribeClusterResponse) AbstractResponse.parseResponse(answer, header);
-            return List.copyOf(parsed.nodes().values());
+            return List.copyOf(((DescribeClusterResponse) RawRequest.call(socket, request))
+                    .nodes()
+                    .values());
         }
     }
 

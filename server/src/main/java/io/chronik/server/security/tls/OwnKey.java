@@ -10,17 +10,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
-import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
-import java.util.Base64;
 import java.util.Set;
 
 /// The keys that a node makes for itself, in a file that only its user reads. The private one never leaves the machine.
 final class OwnKey {
-    private static final int LINE = 64;
-
     private OwnKey() {}
 
     static KeyPair read(Path file) throws BadKeys {
@@ -42,13 +38,11 @@ final class OwnKey {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK has this curve", e);
         }
-        write(file, block("PRIVATE KEY", pair.getPrivate()) + block("PUBLIC KEY", pair.getPublic()));
+        write(
+                file,
+                Pem.block("PRIVATE KEY", pair.getPrivate().getEncoded())
+                        + Pem.block("PUBLIC KEY", pair.getPublic().getEncoded()));
         return pair;
-    }
-
-    private static String block(String kind, Key key) {
-        String digits = Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(key.getEncoded());
-        return "-----BEGIN " + kind + "-----\n" + digits + "\n-----END " + kind + "-----\n";
     }
 
     /// For this user's eyes only, from the first byte; whole or not at all.

@@ -37,6 +37,7 @@ final class Pem {
     /// A PKCS8 block names its algorithm only inside.
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "RSASSA-PSS", "EdDSA", "DSA");
     private static final String PBES2 = "1.2.840.113549.1.5.13";
+    private static final int LINE_LENGTH = 64;
 
     /// `dekInfo` is null unless the block has the headers of [#ENCRYPTION].
     private record Block(String kind, @Nullable String dekInfo, String base64) {
@@ -95,6 +96,11 @@ final class Pem {
             }
         }
         throw new BadKeys(what + " has no public key");
+    }
+
+    static String block(String kind, byte[] bytes) {
+        String base64 = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes);
+        return "-----BEGIN " + kind + "-----\n" + base64 + "\n-----END " + kind + "-----\n";
     }
 
     private static List<Block> blocks(String text) {

@@ -1,0 +1,38 @@
+package io.chronik.server.security.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Lets a Kafka client use the PEM keys that a node accepts. By itself it reads only PKCS8, with few encryptions.
+public final class ClientKeys {
+    private static final List<String> REPLACED =
+            List.of("ssl.keystore.location", "ssl.keystore.password", "ssl.key.password");
+
+    private ClientKeys() {}
+
+    /// The client's `properties` with a PEM key as unencrypted PKCS8 text. Blocks on the disk.
+    public static Map<String, String> inline(Map<String, String> properties) throws BadKeys {
+        if (!properties.getOrDefault("ssl.keystore.type", "").strip().equalsIgnoreCase("PEM")) return properties;
+        KeyFiles files = new KeyFiles(properties);
+        List<KeyEntry> keys = files.keys(files.read());
+        if (keys.isEmpty()) return properties;
+        StringBuilder chain = new StringBuilder();
+        try {
+            for (X509Certificate certificate : keys.getFirst().chain())
+                chain.append(Pem.block("CERTIFICATE", certificate.getEncoded()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a certificate that was read can be written", e);
+        }
+        Map<String, String> inline = new LinkedHashMap<>(properties);
+        REPLACED.forEach(inline::remove);
+        inline.put("ssl.keystore.type", "PEM");
+        inline.put(
+                "ssl.keystore.key",
+                Pem.block("PRIVATE KEY", keys.getFirst().key().getEncoded()));
+        inline.put("ssl.keystore.certificate.chain", chain.toString());
+        return inline;
+    }
+}
