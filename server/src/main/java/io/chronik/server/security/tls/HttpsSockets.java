@@ -4,7 +4,6 @@ import io.chronik.metadata.config.ListValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -30,16 +29,9 @@ public final class HttpsSockets extends SSLSocketFactory {
         CipherPolicy policy = CipherPolicy.of(
                 ListValue.elements(options.getOrDefault(CipherPolicy.PROTOCOLS, "")),
                 ListValue.elements(options.getOrDefault(CipherPolicy.SUITES, "")));
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(
-                    KeyManagers.of(keys).getKeyManagers(),
-                    KeyManagers.trusting(files.authorities(content)).getTrustManagers(),
-                    null);
-            return new HttpsSockets(context.getSocketFactory(), policy);
-        } catch (GeneralSecurityException e) {
-            throw new BadKeys("the JDK cannot use these keys: " + e.getMessage(), e);
-        }
+        SSLContext context =
+                JdkTls.context(keys, JdkTls.trusting(files.authorities(content)).getTrustManagers());
+        return new HttpsSockets(context.getSocketFactory(), policy);
     }
 
     @Override

@@ -10,7 +10,7 @@ import javax.net.ssl.X509TrustManager;
 record NodeTrust(X509TrustManager authorities, Consumer<X509Certificate> isNode) implements X509TrustManager {
     static NodeTrust of(KeyMaterial keys, Consumer<X509Certificate> isNode) throws BadKeys {
         return new NodeTrust(
-                (X509TrustManager) KeyManagers.trusting(keys.authorities()).getTrustManagers()[0], isNode);
+                (X509TrustManager) JdkTls.trusting(keys.authorities()).getTrustManagers()[0], isNode);
     }
 
     @Override

@@ -1,7 +1,10 @@
 package io.chronik.server.security.tls;
 
 import io.chronik.server.config.NodeSettings;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -84,10 +87,9 @@ record TlsOptions(
         CipherPolicy policy = CipherPolicy.of(protocols, suites);
         requireSuite(policy, keys);
         Optional<String> needsJdk = needsJdk(policy, keys);
-        SslContextBuilder builder = keys.entries().size() > 1
-                ? SslContextBuilder.forServer(KeyManagers.of(keys.entries()))
-                : SslContextBuilder.forServer(keys.key(), chain(keys));
-        SslContext context = build(trusting(builder.clientAuth(clientAuth), keys), policy, needsJdk.isPresent());
+        SslContext context = needsJdk.isPresent()
+                ? jdk(keys, trustManagers(keys), policy, false)
+                : boringSsl(SslContextBuilder.forServer(keys.key(), chain(keys)).clientAuth(clientAuth), keys, policy);
         report(policy, keys, needsJdk);
         return context;
     }
@@ -95,28 +97,22 @@ record TlsOptions(
     /// Does not verify host names: nodes are identified by their ids.
     SslContext client(KeyMaterial keys) throws BadKeys {
         CipherPolicy policy = CipherPolicy.of(protocols, suites);
-        return build(
-                trusting(forClient(keys), keys), policy, needsJdk(policy, keys).isPresent());
+        if (needsJdk(policy, keys).isPresent()) return jdk(keys, trustManagers(keys), policy, true);
+        SslContextBuilder builder = SslContextBuilder.forClient().endpointIdentificationAlgorithm(null);
+        return boringSsl(builder.keyManager(keys.key(), chain(keys)), keys, policy);
     }
 
     /// With the JDK's engine, which Kafka's clients need.
     SslContext jdkClient(KeyMaterial keys, TrustManager trust) throws BadKeys {
-        return build(forClient(keys).trustManager(trust), CipherPolicy.of(protocols, suites), true);
-    }
-
-    private static SslContextBuilder forClient(KeyMaterial keys) throws BadKeys {
-        SslContextBuilder builder = SslContextBuilder.forClient().endpointIdentificationAlgorithm(null);
-        return keys.entries().size() > 1
-                ? builder.keyManager(KeyManagers.of(keys.entries()))
-                : builder.keyManager(keys.key(), chain(keys));
+        return jdk(keys, new TrustManager[] {trust}, CipherPolicy.of(protocols, suites), true);
     }
 
     private static X509Certificate[] chain(KeyMaterial keys) {
         return keys.chain().toArray(X509Certificate[]::new);
     }
 
-    private static SslContextBuilder trusting(SslContextBuilder builder, KeyMaterial keys) {
-        return keys.authorities().isEmpty() ? builder : builder.trustManager(keys.authorities());
+    private static TrustManager[] trustManagers(KeyMaterial keys) throws BadKeys {
+        return JdkTls.trusting(keys.authorities()).getTrustManagers();
     }
 
     private void requireSuite(CipherPolicy policy, KeyMaterial keys) throws BadKeys {
@@ -138,11 +134,26 @@ record TlsOptions(
         return BoringSsl.obstacle(policy, !suites.isEmpty(), keys, System.getProperties());
     }
 
-    private SslContext build(SslContextBuilder builder, CipherPolicy policy, boolean jdk) throws BadKeys {
+    /// Not by Netty's builder, which would load Bouncy Castle.
+    private SslContext jdk(KeyMaterial keys, TrustManager[] trust, CipherPolicy policy, boolean isClient)
+            throws BadKeys {
+        return new JdkSslContext(
+                JdkTls.context(keys.entries(), trust),
+                isClient,
+                policy.suites(),
+                IdentityCipherSuiteFilter.INSTANCE,
+                ApplicationProtocolConfig.DISABLED,
+                clientAuth,
+                policy.protocols().toArray(String[]::new),
+                false);
+    }
+
+    private SslContext boringSsl(SslContextBuilder builder, KeyMaterial keys, CipherPolicy policy) throws BadKeys {
+        if (!keys.authorities().isEmpty()) builder.trustManager(keys.authorities());
         try {
-            return builder.sslProvider(jdk ? SslProvider.JDK : SslProvider.OPENSSL)
+            return builder.sslProvider(SslProvider.OPENSSL)
                     .protocols(policy.protocols())
-                    .ciphers(jdk ? policy.suites() : BoringSsl.suites(policy))
+                    .ciphers(BoringSsl.suites(policy))
                     .build();
         } catch (SSLException | IllegalArgumentException e) {
             String cause = e.getCause() == null ? "" : ": " + e.getCause().getMessage();

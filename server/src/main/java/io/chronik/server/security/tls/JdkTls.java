@@ -6,18 +6,20 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/// The JDK's key and trust managers for keys and certificates that have been read already.
-final class KeyManagers {
+/// The JDK's TLS contexts and trust managers for keys and certificates that have been read already.
+final class JdkTls {
     /// The stores never leave memory, so their password protects nothing.
     private static final String PASSWORD = "memory";
 
-    private KeyManagers() {}
+    private JdkTls() {}
 
-    /// Chooses an entry for each handshake: by the key types that the peer supports, the server name that it asks for,
-    /// and validity.
-    static KeyManagerFactory of(List<KeyEntry> entries) throws BadKeys {
+    /// Of several entries, it chooses one for each handshake: by the key types that the peer supports, the server name
+    /// that it asks for, and validity. A single one is used whatever its chain is signed with, as in Kafka.
+    static SSLContext context(List<KeyEntry> entries, TrustManager[] trust) throws BadKeys {
         try {
             KeyStore store = emptyStore();
             for (KeyEntry entry : entries)
@@ -26,9 +28,11 @@ final class KeyManagers {
                         entry.key(),
                         PASSWORD.toCharArray(),
                         entry.chain().toArray(X509Certificate[]::new));
-            KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
+            KeyManagerFactory factory = KeyManagerFactory.getInstance(entries.size() > 1 ? "PKIX" : "SunX509");
             factory.init(store, PASSWORD.toCharArray());
-            return factory;
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(factory.getKeyManagers(), trust, null);
+            return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new BadKeys("the JDK cannot use the keys of ssl.keystore.location: " + e.getMessage(), e);
         }
