@@ -63,7 +63,7 @@ record NodeTls(
     private static SaslListeners sasl(NodeConfig config) throws BadKeys {
         SaslListeners sasl = SaslListeners.read(config, System.getProperties());
         for (SaslConfig each : sasl.configs().values()) Logins.checkFiles(each);
-        sasl.notices().forEach(notice -> LOG.atInfo().log(Printable.text(notice)));
+        sasl.notices().forEach(notice -> LOG.atWarn().log(Printable.text(notice)));
         return sasl;
     }
 

@@ -37,6 +37,7 @@ final class ClusterRules {
         rules.checkOwnPlace(cluster.founders());
         if (problems.isEmpty()) rules.checkClientListeners(cluster.founders(), cluster.members());
         rules.checkReplicationSecurity(cluster, listeners.internal());
+        rules.reportReplicationSecurity(cluster, listeners.internal(), notices);
         return cluster;
     }
 
@@ -94,6 +95,18 @@ final class ClusterRules {
                 + " or remove the setting to replicate without TLS and authentication");
     }
 
+    private void reportReplicationSecurity(ClusterConfig cluster, Listener internalListener, List<String> notices) {
+        if (cluster.foundsAlone() || !internalListener.securityProtocol().equals("PLAINTEXT")) return;
+        String named = settings.text("inter.broker.listener.name").orElse("");
+        for (Listener client : clients) {
+            if (client.name().equalsIgnoreCase(named)
+                    && !client.securityProtocol().equals("PLAINTEXT"))
+                notices.add("Replication is neither encrypted nor authenticated until the cluster is secured: it uses"
+                        + " the listener " + internalListener.name() + ", not " + named + "; map "
+                        + internalListener.name() + " to SSL, or run `chronik security init`");
+        }
+    }
+
     /// What can be checked while it is not known where this node listens.
     static void checkWithoutListeners(NodeSettings settings, List<String> problems) {
         ClusterRules rules = new ClusterRules(settings, new HostPort("", 0), List.of(), problems);
@@ -120,6 +133,11 @@ final class ClusterRules {
             int at = voter.indexOf('@');
             HostPort address =
                     at <= 0 ? null : HostPort.parse(voter.substring(at + 1)).orElse(null);
+            // Nobody connects to a single voter, so Kafka's examples give it any host.
+            if (address != null
+                    && address.isWildcard()
+                    && voters.size() == 1
+                    && settings.list(MEMBERS).isEmpty()) address = new HostPort("localhost", address.port());
             String id = at <= 0 ? "" : voter.substring(0, at).strip();
             if (address == null || !id.matches("\\d{1,9}") || address.port() == 0 || address.isWildcard()) {
                 problems.add(setting + ": " + voter + " is not id@host:port, as in 1@localhost:9093");

@@ -21,6 +21,7 @@ record EnvironmentSettings(List<Setting> settings, List<String> others) {
             "chronik.cluster.id",
             "KAFKA_INITIAL_CONTROLLERS",
             DynamicQuorumRules.INITIAL);
+    private static final List<String> OF_LOG4J = List.of("KAFKA_LOG4J_LOGGERS", "KAFKA_LOG4J_OPTS");
     private static final Pattern NOT_A_SETTING = Pattern.compile(
             "KAFKA_(.*OPTS|LOG4J_.*|TOOLS_.*|JMX_.*|HOME|VERSION|DEBUG|MODE|USER|CLASSPATH|SCALA_VERSION|ENABLE_KRAFT"
                     + "|CREATE_TOPICS(_SEPARATOR)?|VOLUME_DIR|CONF_DIR|BASE_DIR|CERTS_DIR"
@@ -34,6 +35,7 @@ record EnvironmentSettings(List<Setting> settings, List<String> others) {
         new TreeMap<>(environment).forEach((variable, value) -> {
             String other = OTHER_NAMES.get(variable);
             if (other != null) settings.add(new Setting(other, value, variable));
+            else if (OF_LOG4J.contains(variable)) others.add(variable + " (set CHRONIK_LOG_LEVEL)");
             else if (variable.startsWith(PREFIX)
                     && !NOT_A_SETTING.matcher(variable).matches()) {
                 Setting setting = new Setting(name(variable), value, variable);

@@ -20,10 +20,8 @@ final class ForeignSettings {
 
     private static final List<Family> FAMILIES = List.of(
             new Family("zookeeper.*", "Chronik needs no ZooKeeper"),
-            new Family("host.name port", "Kafka 3.0 removed it; set listeners, as in PLAINTEXT://0.0.0.0:9092"),
-            new Family(
-                    "advertised.host.name advertised.port",
-                    "Kafka 3.0 removed it; set advertised.listeners, as in PLAINTEXT://kafka:9092"),
+            new Family("host.name port", "listeners replaces it"),
+            new Family("advertised.host.name advertised.port", "advertised.listeners replaces it"),
             new Family("delegation.token.master.key", "Kafka 4 calls it delegation.token.secret.key; rename it"),
             new Family(
                     "quota.producer.default quota.consumer.default",
@@ -61,7 +59,7 @@ final class ForeignSettings {
                     "controller.user controller.password inter.broker.user inter.broker.password",
                     "it belongs to Bitnami's image; nodes authenticate each other with certificates"),
             new Family(
-                    "certificate.password tls.client.auth tls.truststore.file tls.type",
+                    "certificate.password tls.*client.auth tls.truststore.file tls.type",
                     "it belongs to Bitnami's image; set Kafka's ssl.* settings, such as ssl.client.auth"),
             new Family("cluster.id", "set chronik.cluster.id, or the variable CLUSTER_ID"),
             new Family("create.topics", "make topics with --seed or the variable KAFKA_CREATE_TOPICS"));

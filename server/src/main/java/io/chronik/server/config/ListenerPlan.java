@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ListenerPlan {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String LOOPBACK_LITERAL = "127(\\.\\d{1,3}){3}";
+    private static final Pattern HOST_NAME = Pattern.compile("[\\p{L}\\p{N}_.:%-]*");
     private static final String NAMES = "ssl.principal.mapping.rules";
     private static final String ALLOW = "chronik.insecure.listener.allow";
 
@@ -106,9 +108,28 @@ final class ListenerPlan {
     }
 
     private Listener listener(String name, HostPort bind, @Nullable HostPort advertised) {
+        if (controllerNames().contains(name)
+                && protocolMap().getOrDefault(name, "").startsWith("SASL_")) return insteadOfSasl(name, bind);
         String protocol = protocol(name);
         HostPort actual = guarded("listener " + name, bind, isSecure(name, protocol), loopback(name, advertised));
-        return new Listener(name, protocol, actual, advertised == null ? null : withHost(name, advertised, actual));
+        if (advertised != null) return new Listener(name, protocol, actual, withHost(name, advertised, actual));
+        // Clients verify a certificate against the name that they are told.
+        boolean isNamed = actual.host().matches("[^:]*[A-Za-z][^:]*") && actual.port() != 0;
+        return new Listener(
+                name, protocol, actual, isNamed && !controllerNames().contains(name) ? actual : null);
+    }
+
+    /// Nodes do not authenticate each other with SASL. A single node has no use for a port that others can reach.
+    private Listener insteadOfSasl(String name, HostPort bind) {
+        boolean alone = settings.list("controller.quorum.voters").size() <= 1
+                && settings.list("controller.quorum.bootstrap.servers").stream()
+                        .allMatch(server -> server.matches("(localhost|127\\.0\\.0\\.1):" + bind.port()));
+        String cause = "listener.security.protocol.map asks for SASL on the controller listener " + name
+                + ", but nodes authenticate each other only with certificates";
+        if (alone) notices.add(cause + ": it is bound to loopback instead, without authentication");
+        else problems.add(cause + "; map it to SSL, or to PLAINTEXT on a trusted network");
+        return new Listener(
+                name, "PLAINTEXT", guarded(name, new HostPort(LOOPBACK, bind.port()), true, LOOPBACK), null);
     }
 
     /// The loopback address at which others expect a listener that has no host.
@@ -169,10 +190,7 @@ final class ListenerPlan {
                     + ":PLAINTEXT to listener.security.protocol.map");
             return "PLAINTEXT";
         }
-        if (controller && protocol.startsWith("SASL_"))
-            problems.add("listener " + name + " asks for " + protocol
-                    + ", but nodes know each other by their certificates; use SSL");
-        else if (protocol.startsWith("SASL_")) SaslRules.read(settings, name, protocol.equals("SASL_SSL"), problems);
+        if (protocol.startsWith("SASL_")) SaslRules.read(settings, name, protocol.equals("SASL_SSL"), problems);
         if (protocol.endsWith("SSL")) checkKeys(name);
         return protocol;
     }
@@ -256,7 +274,10 @@ final class ListenerPlan {
             if (!bound.containsKey(name) && !name.equals(internalName()))
                 problems.add("advertised.listeners names " + name + ", which is not one of listeners ("
                         + String.join(", ", bound.keySet()) + "); add it there or remove it here");
-            if (address.isWildcard() && !address.host().isEmpty())
+            if (!HOST_NAME.matcher(address.host()).matches())
+                problems.add("advertised.listeners: " + address.host() + " is not a host name, and nothing fills it"
+                        + " in; write the name itself, or ${env:NAME} with a config provider");
+            else if (address.isWildcard() && !address.host().isEmpty())
                 problems.add("advertised.listeners: clients can not connect to " + address
                         + "; name a host and port that they reach");
         });

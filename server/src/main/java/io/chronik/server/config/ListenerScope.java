@@ -42,8 +42,9 @@ record ListenerScope(Set<String> clients, String internal) {
         if (!ofClients && !name.listener().equals(internal) && !name.listener().equals(HTTP))
             return Optional.of("this node has no listener named " + name.listener() + "; its listeners are "
                     + String.join(", ", clients) + " and " + internal);
+        if (!ofClients && !name.base().matches("(chronik\\.)?ssl\\..*"))
+            return Optional.of("it applies only to client listeners");
         if (!name.base().startsWith("max.connection")) return Optional.empty();
-        if (!ofClients) return Optional.of("connection limits apply only to client listeners");
         return name.mechanism().isEmpty()
                 ? Optional.empty()
                 : Optional.of("it applies to a whole listener; write " + PREFIX + name.listener() + "." + name.base());

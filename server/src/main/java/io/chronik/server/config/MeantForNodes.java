@@ -35,6 +35,12 @@ final class MeantForNodes {
 
     /// For a variable that is not meant for nodes as it is written.
     static String suggestion(String name, KafkaConfigCatalog catalog) {
+        Treatment treatment =
+                catalog.treatment(ConfigResource.Type.BROKER, name).orElse(null);
+        if (treatment instanceof Treatment.Refused(String advice))
+            return " (if it is meant for the node: " + advice + ")";
+        if (treatment instanceof Treatment.Ignored(String reason) && !reason.isEmpty())
+            return " (" + reason.replaceFirst("\\.$", "") + ")";
         if (ForeignSettings.isOfClients(name)) return "";
         return catalog.find(ConfigResource.Type.TOPIC, name)
                 .flatMap(ofTopics -> ofTopics.synonyms().stream().findFirst())

@@ -39,7 +39,8 @@ public final class NodeConfigLoader {
         places.readEnvironment(environment);
         places.readSets(sets);
         places.readFlags(flags);
-        places.deriveListeners();
+        new ImpliedSettings(places.merged(), notices).addAll(environment, catalog);
+        new BitnamiSettings(places.merged(), notices).translate(problems);
 
         Setting unknown = places.merged().get(UNKNOWN);
         ConfigProviders providers = new ConfigProviders(values(places.merged()), environment);
@@ -124,7 +125,8 @@ public final class NodeConfigLoader {
     private static Storage storage(NodeSettings settings, List<String> problems) {
         List<String> directories = settings.list(settings.isSet("log.dirs") ? "log.dirs" : "log.dir");
         if (directories.size() != 1)
-            problems.add("log.dirs must name one directory in this release, not " + directories.size());
+            problems.add("log.dirs must name one directory in this release, not " + directories.size()
+                    + "; keep one, and combine several disks with RAID or LVM");
         return new Storage(
                 path(directories.isEmpty() ? "" : directories.getFirst(), problems),
                 settings.longNumber("log.retention.check.interval.ms"),

@@ -10,15 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /// Gathers what was set at all places, each setting with the place that won. A part that can not be read is a problem,
 /// and the rest is gathered all the same.
 final class SettingPlaces {
-    private static final String ADVERTISED_VARIABLE = "KAFKA_ADVERTISED_LISTENERS";
-    /// The host of an address: a name, an IPv6 address in brackets, or placeholders.
-    private static final Pattern HOST = Pattern.compile("://(?:\\[[^]]*]|\\$\\{[^}]*}|[^:,])*+:");
-
     private final KafkaConfigCatalog catalog;
     private final List<String> problems;
     private final List<String> notices;
@@ -35,11 +30,19 @@ final class SettingPlaces {
     }
 
     private void put(Setting setting) {
+        if (isGeneratedId(setting)) {
+            notices.add("broker.id=-1 is ignored: Chronik generates no ids; set node.id on each node of a cluster");
+            return;
+        }
         String name = SettingsCheck.keptName(setting.name());
         merged.put(name, new Setting(name, setting.value(), setting.origin()));
         // Two names of one thing: the later place wins, whichever name it uses.
         if (name.equals("node.id")) merged.remove("broker.id");
         if (name.equals("broker.id")) merged.remove("node.id");
+    }
+
+    private static boolean isGeneratedId(Setting setting) {
+        return setting.name().equals("broker.id") && setting.value().strip().equals("-1");
     }
 
     /// Without the file, rules would speak of settings that are in it: so nothing else is said then.
@@ -69,7 +72,7 @@ final class SettingPlaces {
         }
         FormatArguments.of(environment, notices).forEach(this::put);
         if (!found.others().isEmpty())
-            notices.add("No settings of a node, so without effect on it: " + String.join(", ", found.others()));
+            notices.add("These variables have no effect on the node: " + String.join(", ", found.others()));
     }
 
     private static String oneName(String name) {
@@ -77,7 +80,7 @@ final class SettingPlaces {
     }
 
     private void reportIfDifferent(Setting loser, Setting winner) {
-        if (!loser.value().equals(winner.value()))
+        if (!loser.value().equals(winner.value()) && !isGeneratedId(loser) && !isGeneratedId(winner))
             notices.add(winner.name() + " is set twice: " + winner.origin() + " counts, not " + loser.origin());
     }
 
@@ -109,19 +112,6 @@ final class SettingPlaces {
                 .ifPresent(address ->
                         settings.add(new Setting("chronik.internal.listener", address.toString(), "--cluster")));
         settings.forEach(this::put);
-    }
-
-    /// As the images apache/kafka and confluentinc/cp-kafka do: where only the variable of the advertised listeners is
-    /// set, the node listens on their ports. Call it when all places have been read.
-    void deriveListeners() {
-        Setting advertised = merged.get("advertised.listeners");
-        if (advertised == null
-                || !advertised.origin().equals(ADVERTISED_VARIABLE)
-                || advertised.value().isBlank()) return;
-        if (!elements("listeners", "").isEmpty()) return;
-        String listeners = HOST.matcher(advertised.value()).replaceAll("://:");
-        put(new Setting("listeners", listeners, ADVERTISED_VARIABLE));
-        notices.add("listeners is not set, so it follows " + ADVERTISED_VARIABLE + ": " + listeners);
     }
 
     /// `--listen` is about clients: listeners for controllers that were set elsewhere stay.

@@ -24,14 +24,15 @@ final class ZooKeeperRules {
             NodeConfig.Storage storage,
             List<String> problems,
             List<String> notices) {
-        if (!cluster.foundsAlone() || Files.exists(storage.directory().resolve("node.properties"))) return;
+        if (!cluster.foundsAlone()) return;
+        notices.add("This node does not find other brokers through " + CONNECT
+                + ", and starts as a cluster of its own; " + FIX);
+        if (Files.exists(storage.directory().resolve("node.properties"))) return;
         for (String count : REPLICA_COUNTS) {
             if (settings.number(count) <= 1) continue;
             problems.add(count + " is " + settings.number(count) + ", but Chronik does not find other nodes through "
                     + CONNECT + "; " + FIX + ". For a single node, remove " + CONNECT);
             return;
         }
-        if (settings.isSet("node.id"))
-            notices.add("This node bootstraps a cluster of its own, whichever brokers share its ZooKeeper; " + FIX);
     }
 }

@@ -129,7 +129,8 @@ class ClusterRulesTest {
 
     @Test
     void heartbeatsMustFitIntoTheSession() {
-        assertThat(problem("broker.heartbeat.interval.ms=1500")).contains("at most half");
+        assertThat(problem("broker.heartbeat.interval.ms=1500", "broker.session.timeout.ms=2000"))
+                .contains("at most half");
     }
 
     private static String problem(String... settings) {

@@ -46,11 +46,22 @@ final class ConfigurationPage {
         one line that says where it stands and what to write. `config.unknown=warn` skips unknown names instead. A name
         that Kafka knows and Chronik has no use for is named in the log, once, with the reason. So are:
 
-        - settings of older Kafka releases (`zookeeper.*`, `advertised.host.name`), of Confluent Platform and common
-          plug-ins (`confluent.*`, `cruise.control.*`), and the variables of Bitnami's image (`KAFKA_CLIENT_USERS`);
+        - settings of older Kafka releases (`zookeeper.*`), of Confluent Platform and common
+          plug-ins (`confluent.*`, `cruise.control.*`);
         - client properties in a node's configuration (`max.request.size`);
         - `listener.name.NAME.…` for a listener that the node does not have. In a variable, the listener `SASL_SSL` is
           written with two underscores: `KAFKA_LISTENER_NAME_SASL__SSL_…`.
+
+        Some settings are translated, where the one on the right is not set. The log names each translation:
+
+        | written | becomes |
+        |---|---|
+        | the variable `KAFKA_ADVERTISED_LISTENERS` | `listeners` with the same names and ports, as in the `apache/kafka` image |
+        | `host.name`, `port`, `advertised.host.name`, `advertised.port` | one PLAINTEXT entry in `listeners` and `advertised.listeners` |
+        | `broker.heartbeat.interval.ms` above half the default session timeout | `broker.session.timeout.ms` of at least 9000, Kafka's default |
+        | the class `AclAuthorizer` or `SimpleAclAuthorizer` | `StandardAuthorizer` |
+        | Bitnami's `KAFKA_CLIENT_USERS` and `KAFKA_CLIENT_PASSWORDS` | the PLAIN users of each SASL listener |
+        | Bitnami's `KAFKA_TLS_CLIENT_AUTH`, `KAFKA_TLS_TRUSTSTORE_FILE`, `KAFKA_CERTIFICATE_PASSWORD` | `ssl.client.auth`, `ssl.truststore.location`, the `ssl.*.password` settings |
 
         Values are taken as they are written: numbers without units or separators (`1073741824`, not `1GB`), no quotes, no
         comment behind them. Nothing is put in for `~` and `${HOME}`, and a data directory of such a name is refused.

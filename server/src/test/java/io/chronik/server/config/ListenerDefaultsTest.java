@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What Kafka and its images fill in about listeners and peers.
 class ListenerDefaultsTest {
@@ -127,6 +129,44 @@ class ListenerDefaultsTest {
                 .asString()
                 .contains("--add-scram")
                 .doesNotContain("tulips");
+    }
+
+    @Test
+    void theHostNameOfAListenerIsAdvertisedAsWritten() {
+        assertThat(client(load("listeners=PLAINTEXT://localhost:9092")).advertised())
+                .hasToString("localhost:9092");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"_{HOSTNAME_COMMAND}", "$HOSTNAME", "$(POD_NAME).kafka", "<your address>"})
+    void aHostThatNobodyFilledInIsNotAdvertised(String host) {
+        assertThatThrownBy(() -> load("advertised.listeners=PLAINTEXT://" + host + ":9092"))
+                .hasMessageContaining(host + " is not a host name");
+    }
+
+    @Test
+    void theAddressSettingsOfKafka2DescribeOneListener() {
+        Listener listener = client(load(
+                Map.of("KAFKA_ADVERTISED_HOST_NAME", "kafka", "KAFKA_ADVERTISED_PORT", "19095", "KAFKA_PORT", "9095")));
+        assertThat(listener.bind()).hasToString("127.0.0.1:9095");
+        assertThat(listener.advertised()).hasToString("kafka:19095");
+        assertThat(client(load(Map.of("KAFKA_PORT", "9095"))).bind().port()).isEqualTo(9092);
+    }
+
+    @Test
+    void saslOnTheControllerListenerKeepsASingleNodeOnLoopbackAndStopsSeveral() {
+        String listeners = "listeners=PLAINTEXT://:9092,CONTROLLER://0.0.0.0:9093";
+        String map = "listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT";
+        NodeConfig single = load(listeners, map, ALLOW, "controller.quorum.voters=1@0.0.0.0:9093");
+        assertThat(single.listeners().internal().bind()).hasToString("127.0.0.1:9093");
+        assertThat(single.notices()).anyMatch(line -> line.contains("without authentication"));
+        assertThatThrownBy(() -> load(listeners, map, ALLOW, TWO)).hasMessageContaining("map it to SSL");
+    }
+
+    @Test
+    void replicationThatIsLessSecureThanInKafkaIsReported() {
+        assertThat(load(SASL, TWO, "inter.broker.listener.name=SASL_PLAINTEXT").notices())
+                .anyMatch(line -> line.startsWith("Replication is neither encrypted nor authenticated"));
     }
 
     private static Listener client(NodeConfig config) {

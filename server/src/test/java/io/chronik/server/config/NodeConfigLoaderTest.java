@@ -395,14 +395,14 @@ class NodeConfigLoaderTest {
         NodeConfig config = loader.load(
                 null,
                 Map.of(),
-                List.of("log.flush.interval.messages=1", "zookeeper.connect=a:1", "ssl.client.auth=none"),
+                List.of("log.flush.interval.messages=1", "zookeeper.set.acl=true", "ssl.client.auth=none"),
                 StartFlags.NONE);
 
         // Then
         assertThat(config.notices())
                 .containsExactly(
                         "log.flush.interval.messages is ignored: Chronik syncs before every acknowledgement",
-                        "zookeeper.connect is ignored: Chronik needs no ZooKeeper");
+                        "zookeeper.set.acl is ignored: Chronik needs no ZooKeeper");
     }
 
     @Test

@@ -27,8 +27,8 @@ class ReportedSettingsTest {
         unstable.api.versions.enable=true                  | only released versions
         early.start.listeners=PLAINTEXT                    | once the ACLs are loaded
         zookeeper.set.acl=true                             | needs no ZooKeeper
-        advertised.host.name=kafka                         | set advertised.listeners
-        port=9092                                          | set listeners
+        advertised.host.name=kafka                         | advertised.listeners replaces it
+        port=9092                                          | listeners replaces it
         confluent.license.topic.replication.factor=1       | Confluent Platform
         rlmm.config.remote.log.metadata.topic.min.isr=1    | no tiered storage
         cruise.control.metrics.topic.auto.create=true      | no metrics reporters
@@ -41,7 +41,8 @@ class ReportedSettingsTest {
         listener.name.sasl.plaintext.max.connections=5     | KAFKA_LISTENER_NAME_SASL__PLAINTEXT_MAX_CONNECTIONS
         """)
     void aSettingWithoutEffectIsNamedWithTheReason(String setting, String reason) {
-        assertThat(load(Map.of(), LISTENERS, setting).notices())
+        assertThat(load(Map.of(), LISTENERS, "advertised.listeners=PLAINTEXT://a:1", setting)
+                        .notices())
                 .singleElement()
                 .asString()
                 .startsWith(setting.substring(0, setting.indexOf('=')) + " is ignored: ")
