@@ -92,6 +92,21 @@ class AuditLogTest {
     }
 
     @Test
+    void aTopicThatAProducerCreatesByUsingItIsLoggedOnce() {
+        for (int i = 0; i < 2; i++) {
+            try (var producer = Clients.producer(NODE, "client.id", "app-" + i)) {
+                Clients.get(producer.send(new ProducerRecord<>("typo", "value")));
+            }
+        }
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains("topic=typo"))
+                .singleElement()
+                .asString()
+                .startsWith("topic auto-creation requested  who=User:ANONYMOUS from=127.0.0.1 client=app-0");
+    }
+
+    @Test
     void whatFailsOrOnlyValidatesIsNotLogged() {
         Clients.get(admin.createTopics(List.of(topic("never")), new CreateTopicsOptions().validateOnly(true))
                 .all());

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
@@ -32,6 +33,8 @@ import org.apache.kafka.common.message.ElectLeadersResponseData;
 import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
@@ -52,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 /// Tells which requests are administrative, and reads from such a request and its response what it changed. Pure.
 final class AdminChanges {
     static final Set<ApiKeys> APIS = EnumSet.of(
+            ApiKeys.METADATA,
             ApiKeys.CREATE_TOPICS,
             ApiKeys.DELETE_TOPICS,
             ApiKeys.CREATE_PARTITIONS,
@@ -79,9 +83,10 @@ final class AdminChanges {
     private AdminChanges() {}
 
     /// Whether the request can change something. One that only validates cannot.
-    static boolean isAdministrative(ClientRequest request) {
+    static boolean isAdministrative(ClientRequest request, Ground ground) {
         if (!APIS.contains(request.header().apiKey())) return false;
         return switch (request.body().data()) {
+            case MetadataRequestData metadata -> createsTopics(metadata, ground);
             case OffsetCommitRequestData commit ->
                 isReset(commit, request.header().clientId());
             case CreateTopicsRequestData create -> !create.validateOnly();
@@ -92,6 +97,15 @@ final class AdminChanges {
             case UpdateFeaturesRequestData update -> !update.validateOnly();
             default -> true;
         };
+    }
+
+    private static boolean createsTopics(MetadataRequestData request, Ground ground) {
+        return ground.autoCreate()
+                && request.allowAutoTopicCreation()
+                && request.topics() != null
+                && request.topics().stream()
+                        .filter(topic -> topic.name() != null && topic.topicId().equals(Uuid.ZERO_UUID))
+                        .anyMatch(topic -> !ground.hasTopic(topic.name()));
     }
 
     /// On the wire, resetting offsets looks like the commit of a consumer that assigns its own partitions. So resets
@@ -107,6 +121,7 @@ final class AdminChanges {
     /// The changes that were made, or may have been, by an [administrative][#isAdministrative] request.
     static List<AdminChange> of(ApiMessage request, ApiMessage response, ClusterImage before) {
         Stream<AdminChange> attempted = switch (response) {
+            case MetadataResponseData data -> TopicChanges.autoCreated(data, before);
             case CreateTopicsResponseData data -> TopicChanges.created(data);
             case DeleteTopicsResponseData data -> TopicChanges.deleted(data, before);
             case CreatePartitionsResponseData data -> TopicChanges.grown((CreatePartitionsRequestData) request, data);

@@ -70,7 +70,7 @@ public final class Rights implements Guard, ReadRights, ImageListener {
 
     @Override
     public void pass(ClientRequest request, ApiHandler handler) {
-        ApiHandler next = AdminChanges.isAdministrative(request)
+        ApiHandler next = AdminChanges.isAdministrative(request, ground)
                 ? allowed -> handler.handle(
                         new AuditedRequest(allowed, audit, ground.image().get()))
                 : handler;

@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
@@ -39,6 +40,16 @@ final class TopicChanges {
                         .with("topicId", topic.topicId())
                         .with("partitions", topic.numPartitions())
                         .with("replicationFactor", topic.replicationFactor()));
+    }
+
+    /// The response does not say whose request created a topic: another client's can have come first.
+    static Stream<AdminChange> autoCreated(MetadataResponseData response, ClusterImage before) {
+        return response.topics().stream()
+                .filter(topic -> topic.errorCode() == Errors.NONE.code()
+                        && before.topic(topic.name()).isEmpty())
+                .map(topic -> AdminChange.of("topic auto-creation requested", topic.errorCode())
+                        .with("topic", topic.name())
+                        .with("topicId", topic.topicId()));
     }
 
     static Stream<AdminChange> deleted(DeleteTopicsResponseData response, ClusterImage before) {

@@ -94,8 +94,10 @@ class AdminChangesTest {
     void aConsumersCommitIsNoAdministrativeChange() {
         OffsetCommitRequestData commit = new OffsetCommitRequestData().setGroupId("billing");
 
-        assertThat(AdminChanges.isAdministrative(new RecordedRequest(
-                        RecordedRequest.received(ApiKeys.OFFSET_COMMIT, 9, commit), new RecordedConnection())))
+        assertThat(AdminChanges.isAdministrative(
+                        new RecordedRequest(
+                                RecordedRequest.received(ApiKeys.OFFSET_COMMIT, 9, commit), new RecordedConnection()),
+                        new Ground(() -> ClusterImage.EMPTY, true)))
                 .isFalse();
     }
 
