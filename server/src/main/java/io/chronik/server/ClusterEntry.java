@@ -9,17 +9,26 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.membership.ClusterSearch;
 import io.chronik.server.membership.PeerQuestion;
+import io.chronik.server.quorum.AddressAnnouncer;
+import io.chronik.server.quorum.AddressBook;
 import io.chronik.server.quorum.DiskAge;
 import io.chronik.server.quorum.MetadataDirectory;
+import io.chronik.server.quorum.NodeAddress;
 import io.chronik.server.quorum.NodeIdentity;
+import io.chronik.server.quorum.NodeIdentityProbe;
 import io.chronik.server.quorum.PeerQuorumQuestion;
 import io.chronik.server.quorum.PeerRaftChannel;
 import io.chronik.server.quorum.RaftPeers;
 import io.chronik.server.quorum.RaftSettings;
+import io.chronik.server.quorum.RecoveredLog;
+import io.chronik.server.quorum.Relocation;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 
@@ -33,11 +42,17 @@ record ClusterEntry(NodeGround ground, Readiness readiness) {
         NodePeers peers = ground.peers();
         Strands strands = ground.strands();
         RaftSettings raft = raftSettings();
-        NodeIdentity identity = identity(directory, raft);
+        Optional<NodeIdentity> known = directory.identity(config().nodeId());
+        NodeIdentity found = known.orElseGet(() -> newIdentity(directory, raft));
         readiness.waitsFor("recovering the metadata");
+        Relocation relocation = relocation(found, known.isEmpty(), raft);
+        NodeIdentity identity = known.isEmpty()
+                ? found
+                : DiskAge.check(
+                        found, directory, raft, relocation.addresses(), new PeerQuorumQuestion(peers.network()));
         peers.join(identity.clusterId(), _ -> Optional.empty());
         Lane timers = strands.lane("raft timers", peers.clock());
-        return MetadataQuorum.start(
+        MetadataQuorum quorum = MetadataQuorum.start(
                 identity,
                 directory,
                 raft,
@@ -47,6 +62,7 @@ record ClusterEntry(NodeGround ground, Readiness readiness) {
                                         peers.network(),
                                         raft.listener(),
                                         raft.times().request())),
+                        relocation.addresses(),
                         peers.clocks().quorum()),
                 timers,
                 controllerSettings().with(ground.memory().limits()),
@@ -54,21 +70,42 @@ record ClusterEntry(NodeGround ground, Readiness readiness) {
                 peers.clocks().sessions().on(strands.lane("controller", peers.clock())),
                 strands.lane("images"),
                 onFatal);
+        if (relocation.needsAnnouncer()) announce(quorum, raft.listener());
+        return quorum;
+    }
+
+    private Relocation relocation(NodeIdentity identity, boolean isNew, RaftSettings raft) {
+        MetadataDirectory directory = ground.directory();
+        Map<Integer, HostPort> listed = new TreeMap<>(config().cluster().founders());
+        listed.remove(identity.nodeId());
+        Relocation relocation = Relocation.of(
+                new NodeAddress(identity.nodeId(), ground.internalAddress()),
+                new AddressBook.Given(listed, config().cluster().members()),
+                directory.addresses(),
+                () -> isNew ? Set.of() : RecoveredLog.addresses(directory, raft),
+                new NodeIdentityProbe(ground.peers().network(), identity),
+                ground.peers().load().loadAware().on(ground.peers().clock())::nowMs);
+        if (!relocation.moved()) directory.noteAddresses(relocation.addresses().history());
+        return relocation;
+    }
+
+    private void announce(MetadataQuorum quorum, String listener) {
+        Strands strands = ground.strands();
+        new AddressAnnouncer(
+                        new AddressAnnouncer.Member(quorum.identity(), listener, quorum.log(), quorum.image()::current),
+                        quorum.addresses(),
+                        ground.peers().network(),
+                        strands.lane("address announcer", ground.peers().clock()),
+                        history -> strands.workers()
+                                .execute(() -> ground.directory().recordAddresses(history)))
+                .start();
     }
 
     private NodeConfig config() {
         return ground.config();
     }
 
-    private NodeIdentity identity(MetadataDirectory directory, RaftSettings raft) {
-        Optional<NodeIdentity> known = directory.identity(config().nodeId());
-        if (known.isPresent()) {
-            return DiskAge.check(
-                    known.get(),
-                    directory,
-                    raft,
-                    new PeerQuorumQuestion(ground.peers().network()));
-        }
+    private NodeIdentity newIdentity(MetadataDirectory directory, RaftSettings raft) {
         ClusterConfig cluster = config().cluster();
         if (cluster.foundsAlone()) {
             String id = config().expectedClusterId()

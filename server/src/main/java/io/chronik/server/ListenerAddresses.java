@@ -9,6 +9,8 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.deputy.DeputyConnection;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.peer.PeerAddresses;
+import io.chronik.server.quorum.AddressBook;
+import io.chronik.server.quorum.NodeAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +24,14 @@ import java.util.function.Supplier;
 final class ListenerAddresses implements AdvertisedAddress, PeerAddresses {
     private final int nodeId;
     private final MetadataService metadata;
+    private final AddressBook book;
     private final String internal;
     private final HostPort ownInternal;
     private final Map<String, Listener> listeners = new TreeMap<>();
 
     /// `internalPort`: the one that the internal listener has really got.
-    ListenerAddresses(int nodeId, MetadataService metadata, Listeners listeners, int internalPort) {
+    ListenerAddresses(int nodeId, MetadataService metadata, AddressBook book, Listeners listeners, int internalPort) {
+        this.book = book;
         this.nodeId = nodeId;
         this.metadata = metadata;
         this.internal = listeners.internal().name();
@@ -38,7 +42,9 @@ final class ListenerAddresses implements AdvertisedAddress, PeerAddresses {
     @Override
     public Optional<Endpoint> endpointFor(int node, ClientConnection connection) {
         if (node != nodeId || (connection.listener().equals(internal) && !(connection instanceof DeputyConnection)))
-            return registered(node, connection.listener()).map(address -> new Endpoint(address.host(), address.port()));
+            return registered(node, connection.listener())
+                    .filter(_ -> !isFormer(node))
+                    .map(address -> new Endpoint(address.host(), address.port()));
         Listener listener = listeners.get(connection.listener());
         HostPort advertised = listener == null ? null : listener.advertised();
         if (advertised != null) return Optional.of(new Endpoint(advertised.host(), advertised.port()));
@@ -50,6 +56,13 @@ final class ListenerAddresses implements AdvertisedAddress, PeerAddresses {
     @Override
     public Optional<HostPort> internalAddress(int node) {
         return node == nodeId ? Optional.of(ownInternal) : registered(node, internal);
+    }
+
+    /// A client that went there would reach the cluster that this one was copied from.
+    private boolean isFormer(int node) {
+        return registered(node, internal)
+                .filter(address -> book.isFormer(new NodeAddress(node, address)))
+                .isPresent();
     }
 
     private Optional<HostPort> registered(int node, String listener) {

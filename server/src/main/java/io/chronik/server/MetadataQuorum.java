@@ -4,6 +4,7 @@ import io.chronik.base.Lane;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.server.controller.ControllerService;
+import io.chronik.server.quorum.AddressBook;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataDirectory;
 import io.chronik.server.quorum.MetadataLog;
@@ -11,6 +12,7 @@ import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftHost;
 import io.chronik.server.quorum.RaftPeers;
 import io.chronik.server.quorum.RaftSettings;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -57,7 +59,7 @@ public final class MetadataQuorum implements AutoCloseable {
             Lane lane,
             Lane listeners,
             Consumer<Throwable> onFatal) {
-        RaftPeers alone = RaftPeers.none(raftSettings.listener());
+        RaftPeers alone = RaftPeers.none(identity.nodeId(), raftSettings);
         return start(
                 identity, directory, raftSettings, alone, lane, controllerSettings, catalog, lane, listeners, onFatal);
     }
@@ -126,6 +128,16 @@ public final class MetadataQuorum implements AutoCloseable {
     /// The last index of the metadata log as found on the disk, before the node heard of anything newer; -1: none.
     public long recoveredIndex() {
         return raft.recoveredIndex();
+    }
+
+    /// Where other nodes are contacted.
+    public AddressBook addresses() {
+        return raft.addresses();
+    }
+
+    /// Why this node has no controller, for an operator; empty if it has one.
+    public Optional<String> missingController() {
+        return raft.missingController();
     }
 
     /// The Raft library's own measurements.

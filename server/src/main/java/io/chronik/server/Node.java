@@ -30,6 +30,8 @@ import io.chronik.server.net.Network;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.partitions.LostReplicaReport;
 import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.server.peer.PeerAddresses;
+import io.chronik.server.quorum.NodeAddress;
 import io.chronik.server.quorum.PrivateMetadata;
 import io.chronik.server.replica.UncleanElections;
 import io.chronik.server.security.limits.ClientLimits;
@@ -185,9 +187,13 @@ public final class Node implements AutoCloseable {
         NodeMetrics metrics = ground.metrics();
         ControllerService controller = quorum.controller();
         controller.probeNodesWith(new PeerProbe(peers.network()));
-        ListenerAddresses addresses =
-                new ListenerAddresses(config.nodeId(), controller, config.listeners(), peers.port());
-        peers.join(quorum.identity().clusterId(), addresses.or(quorum.log()::voterAddress));
+        ListenerAddresses addresses = new ListenerAddresses(
+                config.nodeId(), controller, quorum.addresses(), config.listeners(), peers.port());
+        PeerAddresses stored = addresses.or(quorum.log()::voterAddress);
+        peers.join(
+                quorum.identity().clusterId(),
+                node -> stored.internalAddress(node)
+                        .flatMap(address -> quorum.addresses().route(new NodeAddress(node, address))));
 
         Membership membership =
                 new Membership(ground, quorum, failure -> fail("the controller refuses this node", failure));
@@ -241,7 +247,7 @@ public final class Node implements AutoCloseable {
                         replicas.throttles().leader(),
                         coordinators.handlersOfNodes())
                 .build());
-        Entrance entrance = new Entrance(config.nodeId(), metadata, registry, quorum.log()::voterAddress, membership);
+        Entrance entrance = new Entrance(config.nodeId(), metadata, registry, quorum::missingController, membership);
         readiness.dependsOn(() -> entrance.obstacle().or(() -> Optional.of("opening the listeners of clients")));
         readiness.remind(strands.lane("start"));
         membership.enter(

@@ -13,6 +13,8 @@ import io.chronik.server.config.StartFlags;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.RecordedConnection;
+import io.chronik.server.quorum.AddressBook;
+import io.chronik.server.quorum.NodeAddress;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -66,7 +68,12 @@ class ListenerAddressesTest {
         NodeConfig config = config();
         MetadataService metadata = (MetadataService) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {MetadataService.class}, (_, _, _) -> ClusterImage.EMPTY);
-        var addresses = new ListenerAddresses(1, metadata, config.listeners(), 40_002);
+        var addresses = new ListenerAddresses(
+                1,
+                metadata,
+                AddressBook.unmoved(new NodeAddress(1, new HostPort("127.0.0.1", 40_002)), () -> 0),
+                config.listeners(),
+                40_002);
         InetSocketAddress local = new InetSocketAddress(InetAddress.getByName("127.0.0.3"), 9092);
         ClientConnection connection = new RecordedConnection(local);
         // Then

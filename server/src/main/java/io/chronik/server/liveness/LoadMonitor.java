@@ -14,6 +14,8 @@ public final class LoadMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(LoadMonitor.class);
     private static final long MAX_TICK_MS = 200;
     private static final int TICKS_PER_SESSION = 10;
+    /// A load that hovers at the threshold is logged once.
+    private static final long CALM_BEFORE_LOG_MS = 30_000;
 
     private final Lane lane;
     private final DoubleSupplier runnablePerCpu;
@@ -22,6 +24,8 @@ public final class LoadMonitor {
     private final SilenceClock withoutPauses = SilenceClock.realTime();
     private final SilenceClock loadAware = SilenceClock.realTime();
     private final AtomicBoolean started = new AtomicBoolean();
+    private boolean overloadLogged;
+    private long lastOverloadedMs;
 
     public LoadMonitor(Lane lane, DoubleSupplier runnablePerCpu, long sessionTimeoutMs) {
         this.lane = lane;
@@ -52,17 +56,20 @@ public final class LoadMonitor {
     private void tick(long dueMs) {
         long nowMs = lane.nowMs();
         double runnable = runnablePerCpu.getAsDouble();
-        int before = loadAware.factor();
+
         int factor = slowdown.onSample(nowMs - dueMs, runnable);
         long maxStepMs = tickMs + tickMs / 4;
         withoutPauses.tick(nowMs, maxStepMs, 1);
         loadAware.tick(nowMs, maxStepMs, factor);
-        if (before == 1 && factor > 1) {
+        if (factor > 1) lastOverloadedMs = nowMs;
+        if (factor > 1 && !overloadLogged) {
+            overloadLogged = true;
             LOG.atInfo()
                     .addKeyValue("runnablePerCpu", runnable)
                     .addKeyValue("timerLateMs", nowMs - dueMs)
                     .log("the machine is overloaded: default failure-detection timeouts are extended");
-        } else if (before > 1 && factor == 1) {
+        } else if (overloadLogged && nowMs - lastOverloadedMs > CALM_BEFORE_LOG_MS) {
+            overloadLogged = false;
             LOG.atInfo().log("the machine is no longer overloaded: failure-detection timeouts are as configured");
         }
         long nextMs = lane.nowMs() + tickMs;

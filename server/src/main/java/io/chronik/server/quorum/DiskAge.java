@@ -33,11 +33,18 @@ public final class DiskAge {
     /// The identity that the node goes on with: `identity`, or a new one after starting over. Before the node takes
     /// part in the quorum; blocks on the disk, and up to a second for the others.
     public static NodeIdentity check(
-            NodeIdentity identity, MetadataDirectory directory, RaftSettings settings, Question question) {
+            NodeIdentity identity,
+            MetadataDirectory directory,
+            RaftSettings settings,
+            AddressBook addresses,
+            Question question) {
         boolean knownAlone = directory.founded() && settings.bootstrap().isEmpty();
         if (knownAlone || !directory.wasVoter()) return identity;
         RecoveredLog log = RecoveredLog.read(identity, directory, settings);
-        long once = once(identity, log.otherVoters(), question);
+        List<HostPort> voters = log.otherVoters().stream()
+                .flatMap(voter -> addresses.route(voter).stream())
+                .toList();
+        long once = once(identity, voters, question);
         if (once <= log.endOffset()) return identity;
         LOG.atError()
                 .addKeyValue("end", log.endOffset())

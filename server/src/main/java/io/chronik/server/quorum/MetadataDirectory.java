@@ -118,7 +118,7 @@ public final class MetadataDirectory {
         NodeIdentity identity = new NodeIdentity(old.clusterId(), old.nodeId(), Uuid.randomUuid());
         try {
             // In this order: the log of an interrupted change is that of a directory without a vote.
-            write(NodeProperties.ofJoining(identity));
+            write(NodeProperties.ofJoining(identity).with(known().addresses()));
             Files.move(log(), log().resolveSibling(log().getFileName() + "." + old.directoryId()));
             Files.createDirectories(log());
             NodeProperties.syncDirectory(dataDir.resolve("metadata"));
@@ -150,6 +150,20 @@ public final class MetadataDirectory {
     /// Remembers the node's epoch. On disk when it returns.
     public synchronized void registered(long epoch) {
         if (epoch != registeredEpoch()) rewrite(known().registeredAt(epoch));
+    }
+
+    public synchronized AddressHistory addresses() {
+        return known().addresses();
+    }
+
+    /// Remembers where this node is. On disk when it returns.
+    public synchronized void recordAddresses(AddressHistory history) {
+        if (!history.equals(addresses())) rewrite(known().with(history));
+    }
+
+    /// The same for what the next start could find out again: it is written with the next registration.
+    public synchronized void noteAddresses(AddressHistory history) {
+        properties = known().with(history);
     }
 
     private void rewrite(NodeProperties changed) {

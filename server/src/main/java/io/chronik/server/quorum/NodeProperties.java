@@ -3,6 +3,7 @@ package io.chronik.server.quorum;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.log.FileDisk;
+import io.chronik.server.config.HostPort;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -12,8 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -28,30 +32,38 @@ import org.jspecify.annotations.Nullable;
 ///     founded=false
 ///     was.voter=true
 ///     registered.epoch=4711
+///     internal.address=10.1.0.1:9093
+///     former.addresses=1@10.0.0.1:9093,2@10.0.0.2:9093
 ///
 /// `founded`: whether this directory began the cluster; otherwise it joined one.
 /// `wasVoter`: it was a voter of the metadata quorum, so its votes count, and it never makes itself a voter again.
 /// `registeredEpoch`: the node's epoch as of its last registration; -1 before the first.
+/// `addresses`: see [AddressHistory]. Both keys are optional, and releases that do not know them ignore them.
 ///
 /// Version 1 knew single nodes only: founded and voters.
-public record NodeProperties(NodeIdentity identity, boolean founded, boolean wasVoter, long registeredEpoch) {
+public record NodeProperties(
+        NodeIdentity identity, boolean founded, boolean wasVoter, long registeredEpoch, AddressHistory addresses) {
     public static final String FILE_NAME = "node.properties";
     private static final int NEWEST_VERSION = 2;
 
     static NodeProperties ofFounder(NodeIdentity identity) {
-        return new NodeProperties(identity, true, true, -1);
+        return new NodeProperties(identity, true, true, -1, AddressHistory.UNKNOWN);
     }
 
     static NodeProperties ofJoining(NodeIdentity identity) {
-        return new NodeProperties(identity, false, false, -1);
+        return new NodeProperties(identity, false, false, -1, AddressHistory.UNKNOWN);
     }
 
     NodeProperties asVoter() {
-        return new NodeProperties(identity, founded, true, registeredEpoch);
+        return new NodeProperties(identity, founded, true, registeredEpoch, addresses);
     }
 
     NodeProperties registeredAt(long epoch) {
-        return new NodeProperties(identity, founded, wasVoter, epoch);
+        return new NodeProperties(identity, founded, wasVoter, epoch, addresses);
+    }
+
+    NodeProperties with(AddressHistory history) {
+        return new NodeProperties(identity, founded, wasVoter, registeredEpoch, history);
     }
 
     /// What is in `dataDir`; empty when the directory is new.
@@ -89,6 +101,12 @@ public record NodeProperties(NodeIdentity identity, boolean founded, boolean was
                 + "founded=" + founded + "\n"
                 + "was.voter=" + wasVoter + "\n"
                 + "registered.epoch=" + registeredEpoch + "\n";
+        if (addresses.own() != null) text += "internal.address=" + addresses.own() + "\n";
+        if (!addresses.former().isEmpty()) {
+            text += addresses.former().stream()
+                    .map(NodeAddress::toString)
+                    .collect(Collectors.joining(",", "former.addresses=", "\n"));
+        }
         write(dataDir.resolve(FILE_NAME), text);
     }
 
@@ -135,10 +153,21 @@ public record NodeProperties(NodeIdentity identity, boolean founded, boolean was
                     identity,
                     flag(property(file, properties, "founded")),
                     flag(property(file, properties, "was.voter")),
-                    Long.parseLong(property(file, properties, "registered.epoch")));
+                    Long.parseLong(property(file, properties, "registered.epoch")),
+                    addresses(properties));
         } catch (IllegalArgumentException e) {
             throw new DataDirectoryRefused(file + " is damaged: " + e.getMessage() + "; restore it from a backup", e);
         }
+    }
+
+    private static AddressHistory addresses(Properties properties) {
+        List<NodeAddress> former = Arrays.stream(
+                        properties.getProperty("former.addresses", "").split(",", -1))
+                .filter(text -> !text.isBlank())
+                .map(NodeAddress::parse)
+                .toList();
+        return new AddressHistory(
+                HostPort.parse(properties.getProperty("internal.address", "")).orElse(null), former);
     }
 
     private static boolean flag(String value) {

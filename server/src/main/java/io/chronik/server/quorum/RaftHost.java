@@ -69,7 +69,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final MetadataDirectory directory;
     private final ListenerName listener;
     private final long recoveredIndex;
-    private final RaftTransport transport;
+    private final RoutedTransport transport;
+    private final AddressBook addresses;
     private final RaftTime time;
     private final AppliedImage image;
     private final Consumer<Throwable> onFatal;
@@ -105,7 +106,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
             Consumer<Throwable> onFatal) {
         this.identity = identity;
         this.directory = directory;
-        this.transport = peers.transport();
+        this.addresses = peers.addresses();
+        this.transport = new RoutedTransport(peers.transport(), addresses);
         this.time = new RaftTime(peers.clock(), timers::nowMs);
         this.listener = ListenerName.normalised(settings.listener());
         this.image = image;
@@ -181,13 +183,20 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         } catch (InvalidRequestException refused) {
             return CompletableFuture.failedStage(refused);
         }
+        Optional<NodeAddress> announced = Announcements.sender(request, identity.clusterId());
+        if (announced.isPresent()) {
+            addresses.onAnnounced(announced.get());
+            return CompletableFuture.completedStage(Announcements.response(addresses.self()));
+        }
         return client.handle(new RaftRequest.Inbound(
                         ListenerName.normalised(fromListener),
                         correlationIds.incrementAndGet(),
                         version,
                         request,
                         time.milliseconds()))
-                .thenApply(answer -> time.withWallClock(RaftRecords.inMemory(answer.data())));
+                .thenApply(answer -> RaftRecords.inMemory(answer.data()))
+                .thenApply(time::withWallClock)
+                .thenApply(transport::withCurrentAddresses);
     }
 
     /// The last index found on the disk; -1: none.
@@ -228,6 +237,27 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     @Override
     public Optional<HostPort> voterAddress(int nodeId) {
         return client.voterNode(nodeId, listener).map(node -> new HostPort(node.host(), node.port()));
+    }
+
+    public AddressBook addresses() {
+        return addresses;
+    }
+
+    /// Why this node has no controller, for an operator; empty if it leads, or the leader has served its last request.
+    public Optional<String> missingController() {
+        Leader known = leader;
+        List<QuorumWait.Contact> contacts = transport.contacts();
+        boolean isServed = contacts.stream()
+                .anyMatch(
+                        contact -> contact.nodeId() == known.nodeId() && contact.outcome() == QuorumWait.Outcome.LEADS);
+        if (known.nodeId() == identity.nodeId() || isServed) return Optional.empty();
+        // A voter asks all voters for their votes; any other node asks at the addresses that it has.
+        boolean votes = ChronikRaftClients.isVoter(client);
+        List<QuorumWait.Contact> relevant = contacts.stream()
+                .filter(contact -> votes ? isVoter(contact.nodeId()) : contact.nodeId() < 0)
+                .filter(contact -> !contact.address().equals(addresses.self().address()))
+                .toList();
+        return Optional.of(new QuorumWait(votes, addresses.isCopy(), relevant).text());
     }
 
     /// The library's own measurements (`kafka_server_raftmetrics_…`).
@@ -321,7 +351,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         Set<InetSocketAddress> members = new LinkedHashSet<>(settings.bootstrap());
         boolean alone = directory.founded() && members.isEmpty();
         if (!alone) {
-            RecoveredLog.otherVoters(log, identity, settings.listener())
+            RecoveredLog.otherVoters(log, identity, settings.listener()).stream()
+                    .map(NodeAddress::address)
                     .forEach(voter -> members.add(InetSocketAddress.createUnresolved(voter.host(), voter.port())));
         }
         // The library wants one; this node asks itself in vain.

@@ -1,11 +1,17 @@
 package io.chronik.server.quorum;
 
+import io.chronik.server.config.HostPort;
 import io.chronik.server.liveness.SilenceClock;
 
-/// How the Raft host reaches other nodes, and the clock by which it measures their silence.
-public record RaftPeers(RaftTransport transport, SilenceClock clock) {
+/// How the Raft host reaches other nodes, where, and the clock by which it measures their silence.
+public record RaftPeers(RaftTransport transport, AddressBook addresses, SilenceClock clock) {
     /// For a quorum of one.
-    public static RaftPeers none(String listener) {
-        return new RaftPeers(new NoPeers(listener), SilenceClock.realTime());
+    public static RaftPeers none(int nodeId, RaftSettings settings) {
+        HostPort own = new HostPort(
+                settings.address().getHostString(), settings.address().getPort());
+        return new RaftPeers(
+                new NoPeers(settings.listener()),
+                AddressBook.unmoved(new NodeAddress(nodeId, own), () -> 0),
+                SilenceClock.realTime());
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.server.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.server.config.HostPort;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,14 @@ class NodePropertiesTest {
         NodeIdentity identity = new NodeIdentity("cluster", 7, Uuid.randomUuid());
 
         // When
-        NodeProperties written = new NodeProperties(identity, false, true, 4711);
+        NodeProperties written = new NodeProperties(
+                identity,
+                false,
+                true,
+                4711,
+                new AddressHistory(
+                        new HostPort("::1", 9093),
+                        List.of(NodeAddress.parse("1@old-1:9093"), NodeAddress.parse("2@[fd00::2]:9093"))));
         written.write(dataDir);
 
         // Then
@@ -44,7 +52,8 @@ class NodePropertiesTest {
 
         // Then
         NodeIdentity identity = new NodeIdentity("c", 1, Uuid.fromString("AAAAAAAA_u0AAAAAAAC-7w"));
-        assertThat(NodeProperties.read(dataDir, 1)).contains(new NodeProperties(identity, true, true, -1));
+        assertThat(NodeProperties.read(dataDir, 1))
+                .contains(new NodeProperties(identity, true, true, -1, AddressHistory.UNKNOWN));
     }
 
     @Test

@@ -33,7 +33,11 @@ class OlderDiskTest {
 
             // When
             NodeIdentity identity = DiskAge.check(
-                    voter.identity, opened(voter), RaftCluster.settings(voter.id), address -> ask(cluster, address));
+                    voter.identity,
+                    opened(voter),
+                    RaftCluster.settings(voter.id),
+                    RaftCluster.addresses(voter.id),
+                    address -> ask(cluster, address));
 
             // Then
             assertThat(identity.directoryId()).isNotEqualTo(voter.identity.directoryId());
@@ -55,7 +59,11 @@ class OlderDiskTest {
 
             // When
             NodeIdentity identity = DiskAge.check(
-                    voter.identity, opened(voter), RaftCluster.settings(voter.id), address -> ask(cluster, address));
+                    voter.identity,
+                    opened(voter),
+                    RaftCluster.settings(voter.id),
+                    RaftCluster.addresses(voter.id),
+                    address -> ask(cluster, address));
 
             // Then
             assertThat(identity).isEqualTo(voter.identity);
@@ -73,6 +81,7 @@ class OlderDiskTest {
                     voter.identity,
                     opened(voter),
                     RaftCluster.settings(voter.id),
+                    RaftCluster.addresses(voter.id),
                     address -> CompletableFuture.failedFuture(new DisconnectException("refused")));
 
             // Then
@@ -94,7 +103,10 @@ class OlderDiskTest {
 
             // Then
             assertThat(log.endOffset()).isGreaterThan(applied);
-            assertThat(log.otherVoters()).hasSize(2).doesNotContain(RaftCluster.address(voter.id));
+            assertThat(log.otherVoters())
+                    .extracting(NodeAddress::address)
+                    .hasSize(2)
+                    .doesNotContain(RaftCluster.address(voter.id));
         }
     }
 

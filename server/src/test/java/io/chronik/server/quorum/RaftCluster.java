@@ -224,7 +224,7 @@ final class RaftCluster implements AutoCloseable {
                     identity,
                     directory,
                     settings,
-                    new RaftPeers(channel, SilenceClock.realTime()),
+                    new RaftPeers(channel, addresses(id), SilenceClock.realTime()),
                     lane,
                     image,
                     fatal::set);
@@ -268,6 +268,10 @@ final class RaftCluster implements AutoCloseable {
             lane.close();
             assertThat(fatal.get()).isNull();
         }
+    }
+
+    static AddressBook addresses(int id) {
+        return AddressBook.unmoved(new NodeAddress(id, address(id)), () -> 0);
     }
 
     static RaftSettings settings(int id) {

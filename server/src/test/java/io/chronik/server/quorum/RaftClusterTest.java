@@ -345,4 +345,28 @@ class RaftClusterTest {
             return files.map(file -> file.getFileName().toString()).toList();
         }
     }
+
+    @Test
+    void aNodeWithoutAMajoritySaysWhomItWaitsForAndHowToGiveNewAddresses() {
+        try (RaftCluster cluster = RaftCluster.of(root, 3)) {
+            // Given
+            Member left = cluster.followers().getFirst();
+            await().atMost(SOON).until(() -> left.host.missingController().isEmpty());
+
+            // When
+            List<Member> others =
+                    cluster.members().stream().filter(member -> member != left).toList();
+            for (Member other : others) cluster.kill(other.id);
+
+            // Then
+            await().atMost(SOON).untilAsserted(() -> {
+                String reason = left.host.missingController().orElse("");
+                for (Member other : others)
+                    assertThat(reason)
+                            .contains(
+                                    "node " + other.id + " at " + RaftCluster.address(other.id) + " does not respond");
+                assertThat(reason).contains("--cluster ID@HOST:PORT");
+            });
+        }
+    }
 }
