@@ -140,7 +140,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void open(Site site) throws Exception {
-        config.notices().forEach(notice -> LOG.atInfo().log(notice));
+        config.notices().forEach(notice -> LOG.atWarn().log(notice));
         NodeState state = new NodeState(config);
         NodeMetrics metrics = new NodeMetrics(state);
         Strands strands = new Strands((lane, failure) -> fail("an event on lane " + lane + " failed", failure));
@@ -236,6 +236,7 @@ public final class Node implements AutoCloseable {
         registry.addLeadershipListener(metrics.leadership());
         coordinators.elections().forEach(registry::addLeadershipListener);
         metadata.addListener(replicas.throttles());
+        metadata.addListener(new IgnoredSettingsLog(LOG::warn));
         metadata.addListener(new PrivateMetadata(ground.directory().log()));
         metadata.addListener(new UncleanElections(config.nodeId(), metrics.replication()));
         peers.serve(new InternalListenerApis(
