@@ -64,19 +64,20 @@ final class Download implements Body {
 
     private void readPart(Duration maxWait) {
         if (spots.isEmpty()) return;
-        try (Scans.Scan scan = scans.begin(maxWait, Duration.ZERO)) {
+        // One step finds a record at a known offset, so the scan needs no budget for further steps.
+        try (Scans.Scan scan = scans.begin(maxWait, Duration.ZERO, 0)) {
             part = spools.store(out -> {
                 long bytes = 0;
                 do {
-                    bytes += copy(spots.get(next++), out);
+                    bytes += copy(spots.get(next++), scan, out);
                 } while (next < spots.size() && bytes < PART_BYTES && !scan.isSliceOver());
             });
         }
     }
 
     /// Returns an upper estimate of the size of the record.
-    private long copy(Spot spot, OutputStream out) throws IOException {
-        Found found = call.onWire(wire -> logs.whole(wire, spot)).orElse(null);
+    private long copy(Spot spot, Scans.Scan scan, OutputStream out) throws IOException {
+        Found found = call.onWire(wire -> logs.whole(wire, spot, scan)).orElse(null);
         if (found == null && format == Export.SINGLE)
             throw new Refusal(
                     404, "there is no record at this offset: it is deleted, yet to come, or the end of a transaction");

@@ -52,18 +52,6 @@ record RecordRoutes(Scans scans, Spools spools) {
             boolean slowed,
             Optional<FilterHint> hint) {}
 
-    private record ScanBudget(Scans.Scan scan, long maxBytes) implements Search.Budget {
-        @Override
-        public boolean allowsStep(long scannedBytes, long heldBytes) {
-            return scannedBytes < maxBytes && scan.goesOn(heldBytes);
-        }
-
-        @Override
-        public void onProgress(long heldBytes) {
-            scan.onProgress(heldBytes);
-        }
-    }
-
     List<Route> routes() {
         return List.of(
                 Route.of("GET /v1/topics/{topic}/records", Route.Kind.READS, this::search),
@@ -102,9 +90,9 @@ record RecordRoutes(Scans scans, Spools spools) {
                 .forEach((each, offset) -> start.put(each.partition(), offset));
         Map<TopicPartition, Long> bounds = backwards ? offsets.starts(partitions) : offsets.ends(partitions);
 
-        try (Scans.Scan scan = scans.begin(MAX_WAIT, maxTime)) {
-            Search.Page page = call.onWire(wire -> Search.page(
-                    stretches(logs, wire, start, bounds, backwards), terms, new ScanBudget(scan, maxBytes)));
+        try (Scans.Scan scan = scans.begin(MAX_WAIT, maxTime, maxBytes)) {
+            Search.Page page =
+                    call.onWire(wire -> Search.page(stretches(logs, wire, start, bounds, backwards), terms, scan));
             Map<Integer, Long> cursor = new TreeMap<>(start);
             cursor.putAll(page.positions());
             String unfinished = page.records().size() == terms.limit() ? "limit" : "budget";

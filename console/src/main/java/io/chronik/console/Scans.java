@@ -1,5 +1,6 @@
 package io.chronik.console;
 
+import io.chronik.admin.record.Search;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -7,11 +8,12 @@ import java.util.function.LongSupplier;
 
 /// Bounds the heap and processor time that reading records takes from a node, and shares them fairly. Any thread.
 ///
-/// A scan reads only during its turn, because one batch can take a large part of a small heap. A scan that has run for
-/// a
-/// time slice is suspended when others wait, provided that what it holds fits the memory for suspended scans. The
-/// longer a
-/// scan has run, the further back it queues, so a short page overtakes long searches.
+/// A scan reads only during its turn. A scan that has run for a time slice is suspended when others wait, provided that
+/// what it holds fits the memory for suspended scans. The longer a scan has run, the further back it queues, so a short
+/// page overtakes long searches.
+///
+/// One batch can take a large part of a small heap, and a scan that holds such a batch may not be suspendable. So scans
+/// move to a second queue when they meet large data, where they delay only each other.
 final class Scans {
     /// A scan holds a fraction of this at the worst.
     private static final long HEAP_BYTES_PER_TURN = 512L << 20;
@@ -24,58 +26,78 @@ final class Scans {
 
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /// A step that is cut short loses its work, so it may run a little longer than the scan's time.
+    private static final long OVERTIME_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private record ScanQueue(String subject, Turns turns, Semaphore suspendedKib) {}
+
     private final int turnCount;
-    private final Turns turns;
-    private final Semaphore suspendedKib;
+    private final ScanQueue small;
+    private final ScanQueue large;
     private final Pace pace;
     private final LongSupplier nowNs;
 
     Scans(long heapBytes, Pace pace, LongSupplier nowNs) {
+        int suspendedKib = Math.clamp(heapBytes / HEAP_SHARE_OF_SUSPENDED / 1024, 0, 1 << 20);
         this.turnCount = Math.clamp(heapBytes / HEAP_BYTES_PER_TURN, 1, MAX_TURNS);
-        this.turns = new Turns(turnCount);
-        this.suspendedKib = new Semaphore(Math.clamp(heapBytes / HEAP_SHARE_OF_SUSPENDED / 1024, 0, 1 << 20));
+        this.small = new ScanQueue("records", new Turns(turnCount), new Semaphore(suspendedKib));
+        this.large = new ScanQueue(
+                "more than " + (Search.SMALL_BYTES >> 20) + " MiB at once",
+                new Turns(turnCount),
+                new Semaphore(suspendedKib));
         this.pace = pace;
         this.nowNs = nowNs;
     }
 
-    /// Waits up to `maxWait` for a turn. The scan may then run for `budget`.
-    Scan begin(Duration maxWait, Duration budget) {
-        if (!acquire(nowNs.getAsLong(), maxWait.toNanos()))
-            throw new Refusal(
-                    429,
-                    "this node is busy: it reads records for " + turnCount + " request(s) at a time (one per "
-                            + (HEAP_BYTES_PER_TURN >> 20) + " MiB of heap, at most " + MAX_TURNS
-                            + "), and this request has waited " + maxWait.toSeconds() + " s; try again");
-        return new Scan(nowNs.getAsLong() + budget.toNanos());
+    /// The scan waits up to `maxWait` for its first turn in each queue. It ends after `maxTime` or `maxBytes`.
+    Scan begin(Duration maxWait, Duration maxTime, long maxBytes) {
+        if (!acquire(small, 0, maxWait.toNanos())) throw busy(small, maxWait);
+        return new Scan(maxWait, nowNs.getAsLong() + maxTime.toNanos(), maxBytes);
     }
 
     int waiting() {
-        return turns.waiting();
+        return small.turns.waiting() + large.turns.waiting();
     }
 
-    private boolean acquire(long rankNs, long timeoutNs) {
-        try {
-            return turns.acquire(rankNs, timeoutNs);
-        } catch (InterruptedException stopping) {
-            throw Pause.interrupted();
-        }
+    private boolean acquire(ScanQueue queue, long workedNs, long timeoutNs) {
+        return queue.turns.acquire(nowNs.getAsLong() + workedNs, timeoutNs);
     }
 
-    /// One thread. `heldBytes` is the heap that the scan keeps occupied while it waits.
-    final class Scan implements AutoCloseable {
+    private Refusal busy(ScanQueue queue, Duration waited) {
+        return new Refusal(
+                429,
+                "this node is busy: it reads " + queue.subject + " for " + turnCount + " request(s) at a time (one per "
+                        + (HEAP_BYTES_PER_TURN >> 20) + " MiB of heap, at most " + MAX_TURNS
+                        + "), and this request has waited " + waited.toSeconds() + " s; try again");
+    }
+
+    private static int countedKib(long heldBytes) {
+        return Math.clamp((heldBytes >> 10) - UNCOUNTED_KIB, 0, Integer.MAX_VALUE);
+    }
+
+    /// One thread.
+    final class Scan implements Search.Budget, AutoCloseable {
+        private final Duration maxWait;
         private final long endNs;
+        private final long maxBytes;
+        private ScanQueue queue = small;
         private long sliceStartNs = nowNs.getAsLong();
         private long workedNs;
         private long pacedNs;
         private boolean hasTurn = true;
+        private boolean isLarge;
         private boolean wasSlowed;
 
-        private Scan(long endNs) {
+        private Scan(Duration maxWait, long endNs, long maxBytes) {
+            this.maxWait = maxWait;
             this.endNs = endNs;
+            this.maxBytes = maxBytes;
         }
 
-        /// Between two steps. False when the scan has to end: its time is over, or it holds too much to give way.
-        boolean goesOn(long heldBytes) {
+        /// Also false when others wait and the scan holds too much to give way.
+        @Override
+        public boolean allowsStep(long scannedBytes, long heldBytes) {
+            if (scannedBytes >= maxBytes) return false;
             long now = nowNs.getAsLong();
             long workNs = workedNs + now - sliceStartNs;
             long pauseNs = pace.pauseNs(workNs - pacedNs, now);
@@ -88,9 +110,38 @@ final class Scans {
             return nowNs.getAsLong() - endNs < 0;
         }
 
-        /// Within a step, which has to be completed.
-        void onProgress(long heldBytes) {
+        @Override
+        public boolean onProgress(long heldBytes) {
             if (isSliceOver()) giveWay(heldBytes, 0, Long.MAX_VALUE);
+            return nowNs.getAsLong() - endNs < OVERTIME_NS;
+        }
+
+        @Override
+        public boolean allowsLargeData() {
+            if (!isLarge && acquire(large, workedNs, 0)) onLargeTurn();
+            return isLarge;
+        }
+
+        @Override
+        public void awaitLargeData(long heldBytes) {
+            int kib = countedKib(heldBytes);
+            boolean isSuspended = small.suspendedKib.tryAcquire(kib);
+            try {
+                endSlice();
+                if (isSuspended) close();
+                if (!acquire(large, workedNs, maxWait.toNanos())) throw busy(large, maxWait);
+                sliceStartNs = nowNs.getAsLong();
+                onLargeTurn();
+            } finally {
+                if (isSuspended) small.suspendedKib.release(kib);
+            }
+        }
+
+        private void onLargeTurn() {
+            close();
+            queue = large;
+            isLarge = true;
+            hasTurn = true;
         }
 
         boolean isSliceOver() {
@@ -101,28 +152,26 @@ final class Scans {
         @SuppressWarnings("ThreadPriorityCheck")
         private boolean giveWay(long heldBytes, long pauseNs, long timeoutNs) {
             Thread.yield(); // Virtual threads are not preempted, and other requests need a carrier thread too.
-            if (pauseNs == 0 && turns.waiting() == 0) {
+            if (pauseNs == 0 && queue.turns.waiting() == 0) {
                 endSlice();
                 return true;
             }
-            int kib = Math.clamp((heldBytes >> 10) - UNCOUNTED_KIB, 0, Integer.MAX_VALUE);
-            if (!suspendedKib.tryAcquire(kib)) return false;
+            int kib = countedKib(heldBytes);
+            if (!queue.suspendedKib.tryAcquire(kib)) return false;
             try {
                 endSlice();
                 hasTurn = false;
                 if (pauseNs == 0) {
-                    hasTurn = turns.requeue(nowNs.getAsLong() + workedNs, timeoutNs);
+                    hasTurn = queue.turns.requeue(nowNs.getAsLong() + workedNs, timeoutNs);
                 } else {
-                    turns.release();
+                    queue.turns.release();
                     Pause.of(Duration.ofNanos(pauseNs));
-                    hasTurn = turns.acquire(nowNs.getAsLong() + workedNs, timeoutNs);
+                    hasTurn = acquire(queue, workedNs, timeoutNs);
                 }
                 sliceStartNs = nowNs.getAsLong();
                 return hasTurn;
-            } catch (InterruptedException stopping) {
-                throw Pause.interrupted();
             } finally {
-                suspendedKib.release(kib);
+                queue.suspendedKib.release(kib);
             }
         }
 
@@ -138,7 +187,7 @@ final class Scans {
 
         @Override
         public void close() {
-            if (hasTurn) turns.release();
+            if (hasTurn) queue.turns.release();
             hasTurn = false;
         }
     }

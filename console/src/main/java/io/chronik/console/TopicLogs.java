@@ -50,9 +50,9 @@ record TopicLogs(TopicDescription topic, Map<TopicPartition, Node> leaders, Isol
     }
 
     /// Empty when it is deleted, compacted away or no record.
-    Optional<Found> whole(Wire wire, Spot spot) {
+    Optional<Found> whole(Wire wire, Spot spot, Search.Budget budget) {
         TopicPartition partition = partition(spot.partition());
-        return Search.first(leader(wire, partition).log(partition), spot.offset(), Integer.MAX_VALUE)
+        return Search.first(leader(wire, partition).log(partition), spot.offset(), Integer.MAX_VALUE, budget)
                 .filter(found -> found.offset() == spot.offset());
     }
 }

@@ -18,7 +18,7 @@ final class Turns {
     }
 
     /// Returns false when no turn became free in time.
-    synchronized boolean acquire(long rank, long timeoutNs) throws InterruptedException {
+    synchronized boolean acquire(long rank, long timeoutNs) {
         Waiter waiter = new Waiter(rank, arrivals++);
         long startNs = System.nanoTime();
         waiters.add(waiter);
@@ -30,6 +30,8 @@ final class Turns {
             }
             free--;
             return true;
+        } catch (InterruptedException stopping) {
+            throw Pause.interrupted();
         } finally {
             waiters.remove(waiter);
             notifyAll();
@@ -37,7 +39,7 @@ final class Turns {
     }
 
     /// Releases a turn and queues for the next in one step, so that no waiter of a higher rank slips in between.
-    synchronized boolean requeue(long rank, long timeoutNs) throws InterruptedException {
+    synchronized boolean requeue(long rank, long timeoutNs) {
         release();
         return acquire(rank, timeoutNs);
     }

@@ -26,7 +26,7 @@ class ScansTest {
     private Thread queue(String name, int seconds) {
         int before = scans.waiting();
         Thread request = Thread.startVirtualThread(() -> {
-            try (Scans.Scan scan = scans.begin(LONG, LONG)) {
+            try (Scans.Scan scan = scans.begin(LONG, LONG, 1)) {
                 work(seconds);
                 scan.onProgress(0);
                 finished.add(name);
@@ -38,12 +38,12 @@ class ScansTest {
 
     @Test
     void aShortPageOvertakesLongSearches() throws InterruptedException {
-        try (Scans.Scan first = scans.begin(LONG, LONG)) {
+        try (Scans.Scan first = scans.begin(LONG, LONG, 1)) {
             work(20);
             Thread second = queue("second search", 5);
             Thread page = queue("page", 0);
 
-            assertThat(first.goesOn(1 << 20)).isTrue();
+            assertThat(first.allowsStep(0, 1 << 20)).isTrue();
 
             assertThat(finished).containsExactly("page", "second search");
             second.join();
@@ -54,14 +54,14 @@ class ScansTest {
     @Test
     void aSearchThatHoldsTooMuchToBeSuspendedEndsWhenOthersWait() throws InterruptedException {
         Thread page;
-        try (Scans.Scan search = scans.begin(LONG, LONG)) {
+        try (Scans.Scan search = scans.begin(LONG, LONG, 1)) {
             work(1);
-            assertThat(search.goesOn(100 << 20)).isTrue();
+            assertThat(search.allowsStep(0, 100 << 20)).isTrue();
             work(1);
             page = queue("page", 0);
 
             search.onProgress(100 << 20);
-            assertThat(search.goesOn(100 << 20)).isFalse();
+            assertThat(search.allowsStep(0, 100 << 20)).isFalse();
             assertThat(finished).isEmpty();
         }
         page.join();
@@ -69,9 +69,25 @@ class ScansTest {
     }
 
     @Test
+    void aScanOfLargeDataDelaysOnlyOtherScansOfLargeData() {
+        try (Scans.Scan large = scans.begin(LONG, LONG, 1)) {
+            assertThat(large.allowsLargeData()).isTrue();
+
+            try (Scans.Scan next = scans.begin(Duration.ZERO, LONG, 1)) {
+                assertThat(next.allowsLargeData()).isFalse();
+                assertThatThrownBy(() -> next.awaitLargeData(0)).hasMessageContainingAll("busy", "2 MiB");
+            }
+        }
+        try (Scans.Scan later = scans.begin(Duration.ZERO, LONG, 1)) {
+            later.awaitLargeData(0);
+            assertThat(later.allowsLargeData()).isTrue();
+        }
+    }
+
+    @Test
     void aRequestThatGetsNoTurnIsToldTheLimit() {
-        try (var _ = scans.begin(LONG, LONG)) {
-            assertThatThrownBy(() -> scans.begin(Duration.ZERO, LONG))
+        try (var _ = scans.begin(LONG, LONG, 1)) {
+            assertThatThrownBy(() -> scans.begin(Duration.ZERO, LONG, 1))
                     .hasMessageContainingAll("busy", "1 request(s) at a time", "512 MiB of heap");
         }
     }

@@ -1,8 +1,10 @@
 package io.chronik.admin.record;
 
 import io.chronik.admin.Failure;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,14 +26,22 @@ final class Batches {
 
     private final Log.Piece piece;
     private final Effort effort;
+    private final Search.Budget budget;
     private final PriorityQueue<AbortedTransaction> ahead =
             new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
     private final Set<Long> aborting = new HashSet<>();
+    private int unpackedBytes;
 
-    Batches(Log.Piece piece, Effort effort) {
+    Batches(Log.Piece piece, Effort effort, Search.Budget budget) {
         this.piece = piece;
         this.effort = effort;
+        this.budget = budget;
         ahead.addAll(piece.aborted());
+    }
+
+    /// The piece, and the batch that was decompressed last.
+    long heldBytes() {
+        return (long) piece.batches().sizeInBytes() + unpackedBytes;
     }
 
     /// Shows those of `[from, end)` for as long as `goOn` says so. Gives the offset to go on at: `end` when the log
@@ -77,7 +87,8 @@ final class Batches {
                     .slice(position, batch.sizeInBytes())
                     .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
         try (InputStream in = batch.recordInputStream(BufferSupplier.NO_CACHING)) {
-            byte[] bytes = in.readNBytes(MAX_UNPACKED_BYTES);
+            byte[] bytes = read(in);
+            unpackedBytes = bytes.length;
             if (bytes.length < MAX_UNPACKED_BYTES) return ByteBuffer.wrap(bytes);
             effort.bytes += bytes.length;
             effort.tooLarge++;
@@ -85,5 +96,12 @@ final class Batches {
         } catch (IOException e) {
             throw new Failure("the batch at offset " + batch.baseOffset() + " cannot be unpacked", e);
         }
+    }
+
+    private byte[] read(InputStream in) throws IOException {
+        byte[] start = in.readNBytes(Search.SMALL_BYTES + 1);
+        if (start.length <= Search.SMALL_BYTES) return start;
+        LargeData.check(start.length, budget);
+        return new SequenceInputStream(new ByteArrayInputStream(start), in).readNBytes(MAX_UNPACKED_BYTES);
     }
 }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -23,6 +25,7 @@ public record Found(
     private static final int MAX_HEADERS = 1_000;
     private static final int BYTES_PER_HEADER = 16;
     private static final int OBJECT_BYTES = 100;
+    private static final int SCRATCH_CHARS = 4_096;
 
     public record Header(String key, @Nullable Payload value) {}
 
@@ -32,17 +35,29 @@ public record Found(
             if (run == null) return null;
             int shown = Math.min(run.size(), maxBytes);
             boolean cut = shown < run.size();
-            CharBuffer text = CharBuffer.allocate(shown);
-            if (!UTF_8.newDecoder()
-                    .decode(ByteBuffer.wrap(run.array(), run.from(), shown), text, !cut)
-                    .isError())
-                return new Payload(run.size(), Optional.of(text.flip().toString()), Optional.empty(), cut);
+            int textBytes = utf8Bytes(ByteBuffer.wrap(run.array(), run.from(), shown), cut);
+            if (textBytes >= 0) {
+                String text = new String(run.array(), run.from(), textBytes, UTF_8);
+                return new Payload(run.size(), Optional.of(text), Optional.empty(), cut);
+            }
             byte[] bytes = Arrays.copyOfRange(run.array(), run.from(), run.from() + shown);
             return new Payload(
                     run.size(),
                     Optional.empty(),
                     Optional.of(Base64.getEncoder().encodeToString(bytes)),
                     cut);
+        }
+
+        /// The length without a character that is `cut` in two; -1 if the bytes are not UTF-8. Uses little memory.
+        private static int utf8Bytes(ByteBuffer bytes, boolean cut) {
+            int start = bytes.position();
+            CharsetDecoder decoder = UTF_8.newDecoder();
+            CharBuffer scratch = CharBuffer.allocate(Math.clamp(bytes.remaining(), 2, SCRATCH_CHARS));
+            CoderResult result;
+            do {
+                result = decoder.decode(bytes, scratch.clear(), !cut);
+            } while (result.isOverflow());
+            return result.isError() ? -1 : bytes.position() - start;
         }
     }
 

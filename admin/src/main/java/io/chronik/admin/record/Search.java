@@ -12,6 +12,9 @@ import java.util.TreeMap;
 /// One page of the records that match, from several partitions: each in its order, and among them by time. It keeps
 /// nothing for the next page but a position in each, so that a long search is many short ones.
 public final class Search {
+    /// A step holds about this much at most, unless its [Budget] allows large data.
+    public static final int SMALL_BYTES = 2 << 20;
+
     private Search() {}
 
     /// @param backwards the newest first
@@ -29,8 +32,18 @@ public final class Search {
         /// Called between two steps. False ends the page.
         boolean allowsStep(long scannedBytes, long heldBytes);
 
-        /// Called frequently within a step, which cannot be ended.
-        default void onProgress(long heldBytes) {}
+        /// Called frequently within a step. False cuts the step short; it still advances by at least one offset.
+        default boolean onProgress(long heldBytes) {
+            return true;
+        }
+
+        /// Whether the search may now hold more than [#SMALL_BYTES]. Does not block.
+        default boolean allowsLargeData() {
+            return true;
+        }
+
+        /// Blocks until [#allowsLargeData] is true. The search has dropped the large data in the meantime.
+        default void awaitLargeData(long heldBytes) {}
     }
 
     /// @param positions by partition, the `from` of the next page, or backwards its `end`
@@ -80,12 +93,10 @@ public final class Search {
                 matcher.hint());
     }
 
-    /// The record at `offset`, or the next that there is.
-    public static Optional<Found> first(Log log, long offset, int shownBytes) {
+    /// The record at `offset`, or the next that there is within the budget.
+    public static Optional<Found> first(Log log, long offset, int shownBytes, Budget budget) {
         Page page = page(
-                List.of(new Stretch(log, offset, Long.MAX_VALUE)),
-                new Terms(Filter.ALL, false, 1, shownBytes),
-                (bytes, _) -> bytes < Batches.MAX_UNPACKED_BYTES);
+                List.of(new Stretch(log, offset, Long.MAX_VALUE)), new Terms(Filter.ALL, false, 1, shownBytes), budget);
         if (page.tooLarge > 0)
             throw new Failure(
                     "the batch at offset " + offset + " unpacks to more than 32 MiB; read it with `chronik consume`");

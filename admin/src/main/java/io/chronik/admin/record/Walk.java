@@ -33,8 +33,8 @@ final class Walk {
     private int mostMatches;
     private long stepOffsets;
     private int readBytes = LEAST_BYTES;
-    private int pieceBytes;
     private long unreportedBytes;
+    private boolean isLate;
 
     /// `share`: how many matches it is expected to give.
     Walk(Search.Stretch stretch, Search.Terms terms, int share, Shared shared) {
@@ -76,19 +76,31 @@ final class Walk {
 
     /// When all matches are taken, and offsets are left.
     void step() {
-        if (terms.backwards()) {
-            while (!stepBack()) stepOffsets = Math.max(1, stepOffsets / 8);
-        } else {
-            stepOn();
+        long recordsBefore = effort.records;
+        long bytesBefore = effort.bytes;
+        try {
+            tryStep();
+        } catch (LargeData e) {
+            effort.records = recordsBefore;
+            effort.bytes = bytesBefore;
+            matches.clear();
+            budget.awaitLargeData(effort.matchBytes);
+            tryStep();
         }
         if (matches.size() == mostMatches) mostMatches = Math.min(terms.limit(), 2 * mostMatches);
     }
 
+    private void tryStep() {
+        if (!terms.backwards()) stepOn();
+        else while (!stepBack()) stepOffsets = Math.max(1, stepOffsets / 8);
+    }
+
     private void stepOn() {
-        from = read(from).show(from, end, record -> {
+        Batches batches = read(from);
+        from = batches.show(from, end, record -> {
             reachedMs = record.timestamp();
-            if (isMatch(record, 0)) matches.addLast(found(record));
-            return matches.size() < mostMatches;
+            if (isMatch(record, batches, 0)) matches.addLast(found(record));
+            return matches.size() < mostMatches && !isLate;
         });
     }
 
@@ -100,12 +112,17 @@ final class Walk {
         ArrayDeque<Stored> last = new ArrayDeque<>();
         for (long at = begin; at < end; ) {
             if (effort.bytes - bytesBefore > TOO_MANY_BYTES) return false;
-            at = read(at).show(at, end, record -> {
+            Batches batches = read(at);
+            at = batches.show(at, end, record -> {
                 times.accept(record.timestamp());
-                if (isMatch(record, last.isEmpty() ? 0 : effort.bytes - bytesBefore)) last.addFirst(record);
+                if (isMatch(record, batches, last.isEmpty() ? 0 : effort.bytes - bytesBefore)) last.addFirst(record);
                 if (last.size() > mostMatches) last.removeLast();
-                return true;
+                return !isLate;
             });
+            if (isLate && end - begin > 1) {
+                stepOffsets = 1;
+                return false;
+            }
         }
         last.forEach(record -> matches.addLast(found(record)));
         boolean isFull = last.size() == mostMatches;
@@ -117,25 +134,22 @@ final class Walk {
         return true;
     }
 
-    /// `pinnedBytes` are earlier batches of this step that its matches still refer to.
-    private boolean isMatch(Stored record, long pinnedBytes) {
+    /// `pinnedBytes` are the batches of this step that its matches still refer to.
+    private boolean isMatch(Stored record, Batches batches, long pinnedBytes) {
         unreportedBytes += record.sizeBytes();
         if (unreportedBytes >= PROGRESS_BYTES) {
             unreportedBytes = 0;
-            // A record lies in the fetched piece, or in the array that its batch was decompressed to.
-            budget.onProgress(effort.matchBytes
-                    + pinnedBytes
-                    + pieceBytes
-                    + record.headers().array().length);
+            LargeData.check(pinnedBytes, budget);
+            isLate = !budget.onProgress(effort.matchBytes + Math.max(pinnedBytes, batches.heldBytes()));
         }
         return matcher.matches(record);
     }
 
     private Batches read(long offset) {
         Log.Piece piece = log.read(offset, readBytes);
-        pieceBytes = piece.batches().sizeInBytes();
+        LargeData.check(piece.batches().sizeInBytes(), budget);
         readBytes = Math.min(MOST_BYTES, 2 * readBytes);
-        return new Batches(piece, effort);
+        return new Batches(piece, effort, budget);
     }
 
     private Found found(Stored record) {

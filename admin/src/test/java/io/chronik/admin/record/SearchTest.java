@@ -114,12 +114,75 @@ class SearchTest {
                     }
 
                     @Override
-                    public void onProgress(long heldBytes) {
-                        held.add(heldBytes);
+                    public boolean onProgress(long heldBytes) {
+                        return held.add(heldBytes);
                     }
                 });
 
         assertThat(held).hasSize(100).allMatch(bytes -> bytes > 2_000_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSearchWaitsBeforeItHoldsLargeDataAndStillFindsEachRecordOnce(boolean backwards) {
+        for (Compression compression :
+                List.of(Compression.NONE, Compression.gzip().build())) {
+            MemoryLog log = new MemoryLog(0)
+                    .add(Compression.NONE, record(0, "before"))
+                    .add(compression, record(1, "x".repeat(Search.SMALL_BYTES)))
+                    .add(Compression.NONE, record(2, "after"));
+            List<Long> heldWhileWaiting = new ArrayList<>();
+
+            Search.Page page = Search.page(
+                    List.of(new Search.Stretch(log, 0, log.end)),
+                    new Search.Terms(Filter.ALL, backwards, 50, 10),
+                    new Search.Budget() {
+                        @Override
+                        public boolean allowsStep(long scannedBytes, long heldBytes) {
+                            return true;
+                        }
+
+                        @Override
+                        public boolean allowsLargeData() {
+                            return !heldWhileWaiting.isEmpty();
+                        }
+
+                        @Override
+                        public void awaitLargeData(long heldBytes) {
+                            heldWhileWaiting.add(heldBytes);
+                        }
+                    });
+
+            assertThat(heldWhileWaiting).hasSize(1).allMatch(bytes -> bytes < 1_000);
+            assertThat(page.records()).extracting(Found::offset).containsExactlyInAnyOrder(0L, 1L, 2L);
+            assertThat(page.scannedRecords()).isEqualTo(3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStepThatIsCutShortStillAdvances(boolean backwards) {
+        SimpleRecord[] batch = new SimpleRecord[40];
+        Arrays.fill(batch, record(0, "x".repeat(20_000)));
+        MemoryLog log = new MemoryLog(0).add(Compression.NONE, batch);
+
+        Search.Page page = Search.page(
+                List.of(new Search.Stretch(log, 0, log.end)),
+                new Search.Terms(Filter.parse("x"), backwards, 50, 0),
+                new Search.Budget() {
+                    @Override
+                    public boolean allowsStep(long scannedBytes, long heldBytes) {
+                        return false;
+                    }
+
+                    @Override
+                    public boolean onProgress(long heldBytes) {
+                        return false;
+                    }
+                });
+
+        assertThat(page.records()).extracting(Found::offset).containsExactly(backwards ? 39L : 0L);
+        assertThat(page.offsetsLeft()).isEqualTo(39);
     }
 
     @Test
@@ -137,7 +200,7 @@ class SearchTest {
         assertThat(log.search("", false, 10).records())
                 .extracting(Found::offset)
                 .containsExactly(1L, 4L);
-        assertThat(Search.first(log, 5, 0)).isEmpty();
+        assertThat(Search.first(log, 5, 0, (_, _) -> true)).isEmpty();
     }
 
     @Test
@@ -150,7 +213,7 @@ class SearchTest {
 
         assertThat(page.tooLarge()).isOne();
         assertThat(page.records()).extracting(Found::offset).containsExactly(1L);
-        assertThatThrownBy(() -> Search.first(log, 0, 0)).hasMessageContaining("more than 32 MiB");
+        assertThatThrownBy(() -> Search.first(log, 0, 0, (_, _) -> false)).hasMessageContaining("more than 32 MiB");
     }
 
     @Test
@@ -158,7 +221,7 @@ class SearchTest {
         MemoryLog log = new MemoryLog(0)
                 .add(Compression.NONE, new SimpleRecord(new byte[] {'a', (byte) 0xc3}, "ab東京".getBytes(UTF_8)));
 
-        Found found = Search.first(log, 0, 6).orElseThrow();
+        Found found = Search.first(log, 0, 6, (_, _) -> false).orElseThrow();
 
         assertThat(Json.line(found.key())).isEqualTo("{\"size\":2,\"base64\":\"YcM=\",\"cut\":false}");
         assertThat(Json.line(found.value())).isEqualTo("{\"size\":8,\"text\":\"ab東\",\"cut\":true}");
