@@ -6,7 +6,7 @@
 #   integration-tests/requests.sh replay C:SEED...        sends single requests again, as a failure prints them
 #   integration-tests/requests.sh compare PORT 20000 [SEED]  the same requests to the real Kafka on 127.0.0.1:PORT, with
 #                                                         group.min.session.timeout.ms=50 and group.initial.rebalance.delay.ms=0:
-#                                                         lists where the error codes differ
+#                                                         lists where the error codes differ, and which other fields do
 #   integration-tests/requests.sh record [SCRIPT...]      starts a Kafka and records its whole responses to the scenarios in
 #                                                         src/test/resources/io/chronik/it/responses, which ResponsesTest replays
 #

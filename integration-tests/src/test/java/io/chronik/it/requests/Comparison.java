@@ -1,5 +1,6 @@
 package io.chronik.it.requests;
 
+import io.chronik.it.responses.FieldReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Sends each request to a Chronik and to a real Kafka, one at a time, and keeps where their error codes differ.
+/// Where the codes are equal, all other fields are compared too.
 ///
 /// It goes in episodes with topics and groups of their own. A difference may leave the two in different states, so it
 /// ends its episode: what would follow from it is not listed.
@@ -37,6 +39,7 @@ final class Comparison {
     private final int kafkaPort;
     private final ApiMix mix;
     private final Differences differences = new Differences();
+    private final FieldReport fields = new FieldReport();
 
     /// What may have changed something in this episode.
     private final List<Request> changes = new ArrayList<>();
@@ -61,10 +64,14 @@ final class Comparison {
         return differences;
     }
 
+    FieldReport fields() {
+        return fields;
+    }
+
     private int converse(Peer chronik, Peer kafka, long seed) {
         changes.clear();
-        chronik.findCoordinator();
-        kafka.findCoordinator();
+        chronik.findCoordinators();
+        kafka.findCoordinators();
         chronik.topics();
         kafka.topics();
         for (int i = 0; i < EPISODE; i++) {
@@ -93,6 +100,16 @@ final class Comparison {
             pause();
             ours = chronik.ask(request);
             theirs = kafka.ask(same);
+        }
+        if (ours.equals(theirs) && !request.repeats()) {
+            chronik.lastResponse()
+                    .ifPresent(here -> kafka.lastResponse()
+                            .ifPresent(there -> fields.add(
+                                    request.key(),
+                                    request.version(),
+                                    here,
+                                    there,
+                                    () -> request + " " + request.text())));
         }
         return differences.add(request, ours, theirs, changes)
                 || (CHANGE_TOPICS.contains(request.key()) && differInTopics(chronik, kafka, request));

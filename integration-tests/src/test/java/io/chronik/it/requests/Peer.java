@@ -1,10 +1,12 @@
 package io.chronik.it.requests;
 
+import io.chronik.it.responses.FieldReport;
 import io.chronik.it.wire.WireClient;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -15,6 +17,7 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
 /// One of two nodes that are asked the same, one request at a time.
 final class Peer implements AutoCloseable {
@@ -30,6 +33,7 @@ final class Peer implements AutoCloseable {
     private final RequestWriter writer;
     private final Lessons lessons;
     private WireClient wire;
+    private Optional<FieldReport.Response> last = Optional.empty();
 
     /// `prefix` begins the names of its topics and groups.
     Peer(int port, String prefix) {
@@ -75,11 +79,18 @@ final class Peer implements AutoCloseable {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
     }
 
+    /// What [#ask] received last; empty when nothing readable came.
+    Optional<FieldReport.Response> lastResponse() {
+        return last;
+    }
+
     private List<String> askOnce(Request request) {
+        last = Optional.empty();
         try {
             wire.sendFrame(request.frame());
             ByteBuffer answer = wire.readFrame();
             lessons.learn(request.parse(answer.duplicate()));
+            last = Optional.of(new FieldReport.Response(answer.duplicate(), port));
             return ErrorCodes.in(request, answer);
         } catch (UncheckedIOException e) {
             wire.close();
@@ -116,10 +127,16 @@ final class Peer implements AutoCloseable {
         }
     }
 
-    void findCoordinator() {
+    /// Makes the broker create the topics of both coordinators.
+    void findCoordinators() {
+        findCoordinator(CoordinatorType.GROUP);
+        findCoordinator(CoordinatorType.TRANSACTION);
+    }
+
+    private void findCoordinator(CoordinatorType type) {
         wire.readTimeoutMs(60_000);
         FindCoordinatorRequestData request =
-                new FindCoordinatorRequestData().setKey(cluster.groupName(0)).setKeyType((byte) 0);
+                new FindCoordinatorRequestData().setKey(cluster.groupName(0)).setKeyType(type.id());
         for (int tries = 0; tries < 500; tries++) {
             if (wire.call(ApiKeys.FIND_COORDINATOR, 3, request, FindCoordinatorResponseData.class)
                             .errorCode()

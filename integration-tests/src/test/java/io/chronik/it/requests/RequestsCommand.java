@@ -73,7 +73,9 @@ final class RequestsCommand {
 
     private static boolean compare(Trial trial, int kafkaPort, long count, long seed) {
         int port = trial.node().port();
-        Differences differences = new Comparison(port, kafkaPort, Trial.advertised(port)).run(seed, count);
+        Comparison comparison = new Comparison(port, kafkaPort, Trial.advertised(port));
+        Differences differences = comparison.run(seed, count);
+        System.out.println(comparison.fields());
         System.out.println("all:\n" + differences);
         return trial.node().isAlive() && differences.isEmpty();
     }

@@ -94,7 +94,7 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
         Matcher topic = TOPIC.matcher(line);
         String[] words = line.split(" ", 3);
         if (request.matches()) steps.add(request(index, request));
-        else if (topic.matches()) steps.add(topic(index, topic));
+        else if (topic.matches()) steps.addAll(List.of(topic(index, topic), awaitLeaders(index, topic)));
         else if (words[0].equals("=")) steps.getLast().captures.put(words[1], words[2]);
         else if (words[0].equals("<"))
             range(words[1]).forEach(version -> steps.getLast().recorded.put(version, words[2]));
@@ -125,6 +125,15 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
         Step step = new Step(index, Kind.PREPARE, ApiKeys.CREATE_TOPICS, List.of(7), body);
         step.captures.put(topic.group(1), "topics/0/topic_id");
         return step;
+    }
+
+    /// Otherwise a Produce could succeed for one partition only, and append to it twice when it is retried.
+    private static Step awaitLeaders(int index, Matcher topic) {
+        List<String> partitions = IntStream.range(0, Integer.parseInt(topic.group(2)))
+                .mapToObj(partition -> "{partitionIndex:" + partition + ", timestamp:-1}")
+                .toList();
+        String body = "{replicaId:-1, topics:[{name:'%s~', partitions:%s}]}".formatted(topic.group(1), partitions);
+        return new Step(index, Kind.PREPARE, ApiKeys.LIST_OFFSETS, List.of(7), body);
     }
 
     private static List<Integer> range(String text) {
