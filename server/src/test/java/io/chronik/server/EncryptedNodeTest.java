@@ -170,6 +170,10 @@ class EncryptedNodeTest {
         assertThatThrownBy(() -> start("ssl.keystore.location=" + withoutKey))
                 .isInstanceOf(StartFailure.class)
                 .hasMessageContainingAll("ssl.keystore.location has no private key", "listener SSL");
+        assertThatThrownBy(() -> start(
+                        "ssl.keystore.location=" + own.writePem(directory.resolve("node.pem")),
+                        "listener.name.ssl.ssl.principal.mapping.rules=CN"))
+                .hasMessageContaining("ssl.principal.mapping.rules");
         assertThat(directory.resolve("data")).doesNotExist();
     }
 

@@ -15,7 +15,14 @@ final class CertificateNames {
 
     CertificateNames(NodeSettings ofListener) {
         String rules = ofListener.text("ssl.principal.mapping.rules").orElse("DEFAULT");
-        builder = new DefaultKafkaPrincipalBuilder(null, SslPrincipalMapper.fromRules(rules));
+        try {
+            builder = new DefaultKafkaPrincipalBuilder(null, SslPrincipalMapper.fromRules(rules));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "ssl.principal.mapping.rules " + rules + " cannot be parsed; write rules as"
+                            + " RULE:^CN=(.*?),.*$/$1/L,DEFAULT",
+                    e);
+        }
     }
 
     KafkaPrincipal principal(SSLSession session, InetAddress peer, String listener) {

@@ -2,23 +2,30 @@ package io.chronik.server.security.tls;
 
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.Encryption;
+import io.chronik.server.net.HandshakeFailure;
 import io.chronik.server.net.OutgoingTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509TrustManager;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// TLS between nodes, on both sides: each shows its certificate. One that names a node names its cluster too, and
 /// then a node takes only those of its own; without such names whoever the authorities have signed is a node.
 public final class NodesTls implements Encryption, OutgoingTls {
+    private static final Logger LOG = LoggerFactory.getLogger(NodesTls.class);
+
     private record State(
             Mode mode, boolean preferred, SslContext in, SslContext out, Optional<NodeName> self, KeyMaterial keys) {}
 
@@ -40,8 +47,27 @@ public final class NodesTls implements Encryption, OutgoingTls {
         if (keys.authorities().isEmpty())
             throw new BadKeys(
                     "nodes must know the authority that signs their certificates; set ssl.truststore.location");
+        ownCertificateProblem(keys)
+                .ifPresent(reason -> LOG.atWarn()
+                        .addKeyValue("listener", options.listener())
+                        .addKeyValue("reason", reason)
+                        .log("nodes with this truststore reject this node's certificate; between nodes it must be from"
+                                + " a trusted CA and valid for both serverAuth and clientAuth"));
         state = new State(
                 mode, preferred, options.server(keys), options.client(keys), NodeName.of(keys.certificate()), keys);
+    }
+
+    /// Why a node that trusts the same CAs would not accept a connection from this one. A certificate that is only for
+    /// servers is a common cause.
+    static Optional<String> ownCertificateProblem(KeyMaterial keys) throws BadKeys {
+        var trust = (X509TrustManager) JdkTls.trusting(keys.authorities()).getTrustManagers()[0];
+        try {
+            trust.checkClientTrusted(
+                    keys.chain().toArray(X509Certificate[]::new), keys.key().getAlgorithm());
+            return Optional.empty();
+        } catch (CertificateException rejected) {
+            return Optional.of(HandshakeFailure.reason(rejected));
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +75,11 @@ public final class WatchedKeys {
     private void use(KeyMaterial keys) throws BadKeys {
         user.use(keys);
         meter.onCertificate(listener, keys.ends());
+        if (keys.ends().isBefore(Instant.now()))
+            LOG.atWarn()
+                    .addKeyValue("listener", listener)
+                    .addKeyValue("validUntil", keys.ends())
+                    .log("the TLS certificate has expired, so clients reject it; renew it");
     }
 
     private static void warnIfOthersRead(Path file) {

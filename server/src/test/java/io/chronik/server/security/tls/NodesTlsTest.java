@@ -37,6 +37,16 @@ class NodesTlsTest {
     }
 
     @Test
+    void aCertificateThatOtherNodesWouldRejectIsFoundBeforeTheyDo() throws Exception {
+        KeyMaterial good = authority.node("one", 1);
+        KeyMaterial untrusted = new KeyMaterial(good.entries(), List.of(new TestAuthority().certificate()));
+
+        assertThat(NodesTls.ownCertificateProblem(good)).isEmpty();
+        assertThat(NodesTls.ownCertificateProblem(untrusted))
+                .contains("no authority known here has signed the certificate");
+    }
+
+    @Test
     void nobodyElse() throws Exception {
         var user = authority.issue("CN=node-2");
         KeyMaterial ofUser = new KeyMaterial(
