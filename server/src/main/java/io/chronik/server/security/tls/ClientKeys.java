@@ -8,6 +8,7 @@ import java.util.Map;
 
 /// Lets a Kafka client use the PEM keys that a node accepts. By itself it reads only PKCS8, with few encryptions.
 public final class ClientKeys {
+    private static final List<String> PEM_ALGORITHMS = List.of("RSA", "EC", "DSA");
     private static final List<String> REPLACED =
             List.of("ssl.keystore.location", "ssl.keystore.password", "ssl.key.password");
 
@@ -19,6 +20,10 @@ public final class ClientKeys {
         KeyFiles files = new KeyFiles(properties);
         List<KeyEntry> keys = files.keys(files.read());
         if (keys.isEmpty()) return properties;
+        String algorithm = keys.getFirst().algorithm();
+        if (!PEM_ALGORITHMS.contains(algorithm))
+            throw new BadKeys("the Kafka client cannot read a key of type " + algorithm + " from PEM; convert it with"
+                    + " `openssl pkcs12 -export` and set ssl.keystore.type=PKCS12");
         StringBuilder chain = new StringBuilder();
         try {
             for (X509Certificate certificate : keys.getFirst().chain())

@@ -146,6 +146,13 @@ class KeyFilesTest {
                 .hasMessage("ssl.keystore.location must name a file, but has PEM text");
     }
 
+    @Test
+    void aPemKeyThatKafkasClientCannotReadIsRejectedWithTheFix() throws Exception {
+        Path pem = authority.issue("CN=ann", "Ed25519").writePem(directory.resolve("ann.pem"));
+        assertThatThrownBy(() -> ClientKeys.inline(Map.of("ssl.keystore.type", "PEM", KEYSTORE, pem.toString())))
+                .hasMessageContaining("ssl.keystore.type=PKCS12");
+    }
+
     private static void assertRejected(String message, Object... settings) {
         assertThatThrownBy(() -> read(settings)).isInstanceOf(BadKeys.class).hasMessageContaining(message);
     }
