@@ -5,6 +5,7 @@ import io.chronik.admin.cluster.Draining;
 import io.chronik.admin.cluster.Emptying;
 import io.chronik.admin.cluster.Health;
 import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.MemoryWarnings;
 import io.chronik.admin.cluster.MovePlan;
 import io.chronik.admin.cluster.NodeStatus;
 import io.chronik.admin.cluster.PartitionHealth;
@@ -62,12 +63,14 @@ record ClusterRoutes(Inside inside) {
         if (obstacle.isPresent()) return new NotReady(inside.config().nodeId(), obstacle.get()).overview();
         Members members = Members.of(call.admin());
         PartitionHealth partitions = PartitionHealth.of(call.admin());
-        boolean may = call.mayOnCluster().contains(AclOperation.DESCRIBE);
+        var allowed = call.mayOnCluster();
+ boolean may = allowed.contains(AclOperation.DESCRIBE);
         Map<Integer, List<Vitals>> vitals = may ? vitals(call, members) : Map.of();
         Map<Integer, Double> diskFree = new TreeMap<>();
         vitals.forEach((node, steps) -> diskFree.put(node, steps.getLast().diskFreeShare()));
-        return new Overview(
-                Verdict.of(Health.of(members, partitions), members.controller() != null, diskFree),
+        List<String> limits = allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? MemoryWarnings.of(call.admin(), members) : List.of();
+return new Overview(
+                Verdict.of(Health.of(members, partitions, limits), members.controller() != null, diskFree),
                 members.nodes().size(),
                 partitions.topics(),
                 partitions.partitions(),

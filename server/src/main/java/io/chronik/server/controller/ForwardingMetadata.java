@@ -3,10 +3,16 @@ package io.chronik.server.controller;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.ImageListener;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.NotControllerException;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicConfigs;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
 
@@ -89,12 +95,24 @@ public final class ForwardingMetadata implements MetadataService {
         AsItCame errand = new AsItCame(what.api(), request);
         long timeoutMs = Math.clamp(what.timeoutMs().applyAsInt(request), MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
         CompletableFuture<A> answer =
-                controller.send(errand, timeoutMs, AbstractResponse.class).thenApply(response -> (A) response.data());
+                controller.send(errand, timeoutMs, AbstractResponse.class).thenApply(response -> (A) compacted(response.data()));
         if (what.answered() == ControllerRequest.Answered.AT_ONCE) return answer;
         return answer.thenCompose(decided -> controller.barrier(timeoutMs).thenApply(_ -> {
             if (repeated || errand.timesSent() > 1) LateAnswers.settle(request, decided, before, image.current());
             return decided;
         }));
+    }
+
+    /// Lets topics with equal configs share one list, as they did on the controller. Parsed separately, those of a large
+    /// CreateTopics take tens of megabytes, and as much again when they are encoded.
+    private static ApiMessage compacted(ApiMessage response) {
+        if (response instanceof CreateTopicsResponseData created) {
+            Map<List<CreatableTopicConfigs>, List<CreatableTopicConfigs>> shared = new HashMap<>();
+            for (CreatableTopicResult topic : created.topics()) {
+                if (topic.configs() != null) topic.setConfigs(shared.computeIfAbsent(topic.configs(), configs -> configs));
+            }
+        }
+        return response;
     }
 
     private static boolean notLeading(Throwable failure) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
@@ -37,6 +38,8 @@ public final class NodeMemory implements ImageListener {
     private final Map<MemoryKind, LongAdder> rejections = new EnumMap<>(MemoryKind.class);
     private final Map<MemoryKind, LogGate> logs = new EnumMap<>(MemoryKind.class);
     private volatile ClusterImage image = ClusterImage.EMPTY;
+    /// What the kinds of metadata take in `image`; computed when first asked for.
+    private volatile Map<MemoryKind, Long> metadataBytes = new ConcurrentHashMap<>();
 
     /// `rejections` counts those of this node; the controller makes all that are about metadata.
     public record Use(MemoryKind kind, long usedBytes, long limitBytes, long rejections) {}
@@ -66,6 +69,7 @@ public final class NodeMemory implements ImageListener {
     public void onImage(ImageDelta delta) {
         ClusterImage after = delta.after();
         image = after;
+ metadataBytes = new ConcurrentHashMap<>();
         if (!delta.nodes().isEmpty() || !delta.configs().isEmpty())
             pools.forEach((kind, pool) -> pool.setLimit(limits.of(kind, after)));
         shareOut(MemoryKind.GROUPS, Topic.GROUP_METADATA_TOPIC_NAME, delta);
@@ -97,13 +101,14 @@ public final class NodeMemory implements ImageListener {
         requireNonNull(logs.get(kind)).line().addKeyValue("reason", message).log("rejected at a memory limit");
     }
 
-    /// Of every kind. Visits all metadata, so not for an event loop.
+    /// Of every kind. May visit all metadata, so not for an event loop.
     public List<Use> uses() {
-        ClusterImage now = image;
+        Map<MemoryKind, Long> known = metadataBytes; // Read first: `image` is then at least as new.
+ClusterImage now = image;
         List<Use> uses = new ArrayList<>();
         for (MemoryKind kind : MemoryKind.values()) {
             MemoryPool pool = pools.get(kind);
-            long usedBytes = pool == null ? MetadataCosts.usedBytes(kind, now) : pool.usedBytes();
+            long usedBytes = pool == null ? known.computeIfAbsent(kind, _ -> MetadataCosts.usedBytes(kind, now)) : pool.usedBytes();
             MemoryLimit limit = pool == null ? limits.of(kind, now) : pool.limit();
             uses.add(new Use(
                     kind,

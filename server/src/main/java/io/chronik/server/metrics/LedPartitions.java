@@ -55,7 +55,8 @@ final class LedPartitions implements LeadershipListener {
         if (over == null) return;
         long messages = over.messages();
         ended += messages;
-        endedByTopic.merge(partition.topic(), messages, Long::sum);
+        // Deleted topics are removed only by a scrape, which may never come.
+ if (endedByTopic.size() < MAX_TOPICS || endedByTopic.containsKey(partition.topic())) endedByTopic.merge(partition.topic(), messages, Long::sum);
     }
 
     synchronized long messages() {

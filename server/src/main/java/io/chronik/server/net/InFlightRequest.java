@@ -24,7 +24,9 @@ final class InFlightRequest implements ClientRequest {
     private static final Set<ApiKeys> POINTING_INTO_FRAME =
             Set.of(ApiKeys.PRODUCE, ApiKeys.ENVELOPE, ApiKeys.PUSH_TELEMETRY);
 
-    private final KafkaConnection connection;
+    private static final int LARGE_BYTES = 16 * 1024;
+
+private final KafkaConnection connection;
     private final RequestHeader header;
     private final AbstractRequest body;
     private final int requestBytes;
@@ -50,7 +52,9 @@ final class InFlightRequest implements ClientRequest {
         this.body = body;
         this.requestBytes = frame.bytes().readableBytes();
         this.receivedNs = receivedNs;
-        if (POINTING_INTO_FRAME.contains(header.apiKey())) this.frame = frame;
+        // Requests may queue at the controller. Large ones keep their share of the request memory, which bounds them.
+        boolean mayQueue = header.apiKey().forwardable && requestBytes > LARGE_BYTES;
+        if (mayQueue || POINTING_INTO_FRAME.contains(header.apiKey())) this.frame = frame;
         else frame.release();
     }
 

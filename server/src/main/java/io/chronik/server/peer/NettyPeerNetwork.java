@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The [PeerNetwork] of a node that runs.
 public final class NettyPeerNetwork implements PeerNetwork {
@@ -37,8 +38,10 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private final OutgoingTls tls;
     private final SilenceClock clock;
     private volatile boolean closed;
+ /// Started with the first request to the controller. Guarded by this.
+ private @Nullable EventLoops controllerLoop;
 
-    /// Raft's and the controller's connections are on `loops`, the replicas' on `dataLoops`: records must not delay
+    /// Raft's and the heartbeats' connections are on `loops`, the replicas' on `dataLoops`: records must not delay
     /// heartbeats. Both stay the caller's to close, after this. `resolver` looks up host names and may block.
     /// `clusterId` is empty until the cluster is known. `clock` measures how long a peer is silent.
     public NettyPeerNetwork(
@@ -77,7 +80,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
     }
 
     private PeerLink newLink(Purpose purpose, Supplier<Optional<HostPort>> address, int nodeId) {
-        EventLoops on = OF_DATA.contains(purpose) ? dataLoops : loops;
+        EventLoops on = loopsFor(purpose);
         String clientId = "chronik-node-" + self;
         Dialer dialer = on.dialer(resolver, tls);
         PeerLink.Timeouts timeouts = new PeerLink.Timeouts(
@@ -85,6 +88,14 @@ public final class NettyPeerNetwork implements PeerNetwork {
                 DETECTING_SILENCE.contains(purpose) ? clock.on(dialer) : dialer,
                 purpose == Purpose.HEARTBEAT);
         return new PeerLink(dialer, timeouts, address, () -> new PeerIdentity(clientId, clusterId.get(), nodeId));
+    }
+
+    /// A forwarded request and its response can take long to encode and parse, which neither heartbeats nor records should
+    /// wait for.
+    private synchronized EventLoops loopsFor(Purpose purpose) {
+        if (purpose != Purpose.CONTROLLER || closed) return OF_DATA.contains(purpose) ? dataLoops : loops;
+        if (controllerLoop == null) controllerLoop = EventLoops.start(1);
+        return controllerLoop;
     }
 
     /// All connections are replaced by new ones, without a request that fails.
@@ -96,5 +107,10 @@ public final class NettyPeerNetwork implements PeerNetwork {
     public void close() {
         closed = true;
         links.values().forEach(PeerLink::close);
+        EventLoops own;
+        synchronized (this) {
+            own = controllerLoop;
+        }
+        if (own != null) own.close();
     }
 }
