@@ -64,12 +64,13 @@ record ClusterRoutes(Inside inside) {
         Members members = Members.of(call.admin());
         PartitionHealth partitions = PartitionHealth.of(call.admin());
         var allowed = call.mayOnCluster();
- boolean may = allowed.contains(AclOperation.DESCRIBE);
+        boolean may = allowed.contains(AclOperation.DESCRIBE);
         Map<Integer, List<Vitals>> vitals = may ? vitals(call, members) : Map.of();
         Map<Integer, Double> diskFree = new TreeMap<>();
         vitals.forEach((node, steps) -> diskFree.put(node, steps.getLast().diskFreeShare()));
-        List<String> limits = allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? MemoryWarnings.of(call.admin(), members) : List.of();
-return new Overview(
+        List<String> limits =
+                allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? MemoryWarnings.of(call.admin(), members) : List.of();
+        return new Overview(
                 Verdict.of(Health.of(members, partitions, limits), members.controller() != null, diskFree),
                 members.nodes().size(),
                 partitions.topics(),

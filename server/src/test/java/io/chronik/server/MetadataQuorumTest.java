@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
@@ -55,6 +56,32 @@ class MetadataQuorumTest {
             // Then
             assertThat(answer.topics().find("orders").errorCode()).isEqualTo(Errors.NONE.code());
             assertThat(node.image().topic("orders").orElseThrow().partitions()).hasSize(3);
+        }
+    }
+
+    @Test
+    void manyTopicsAreCommittedInSeveralBatchesAndAnsweredAfterTheLast() {
+        try (Node node = new Node(dataDir)) {
+            // Given
+            node.register();
+            List<Integer> batches = new CopyOnWriteArrayList<>();
+            node.controller().addListener(delta -> batches.add(delta.topics().size()));
+            CreateTopicsRequestData request = new CreateTopicsRequestData();
+            for (int i = 0; i < 1_200; i++) {
+                request.topics()
+                        .add(new CreatableTopic()
+                                .setName("t" + i)
+                                .setNumPartitions(1)
+                                .setReplicationFactor((short) 1));
+            }
+
+            // When
+            node.controller().ask(ControllerRequests.CREATE_TOPICS, request).join();
+
+            // Then
+            assertThat(node.image().topicsByName()).hasSize(1_200);
+            node.quorum.image().published().join();
+            assertThat(batches).filteredOn(size -> size > 0).containsExactly(500, 500, 200);
         }
     }
 

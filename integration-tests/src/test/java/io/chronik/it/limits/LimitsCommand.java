@@ -54,9 +54,9 @@ public final class LimitsCommand {
 
     private static void run(List<Flood> floods) throws Exception {
         int port = Integer.getInteger("it.port", Ports.free(3));
-        NodeProcess process =
-                NodeProcess.in(TempDirs.create("chronik-limits"), port).jvm("-Xmx" + HEAP)
-.jvm("-XX:MarkSweepAlwaysCompactCount=1"); // Or a collection leaves garbage that would be measured.
+        NodeProcess process = NodeProcess.in(TempDirs.create("chronik-limits"), port)
+                .jvm("-Xmx" + HEAP)
+                .jvm("-XX:MarkSweepAlwaysCompactCount=1"); // Or a collection leaves garbage that would be measured.
         try (LimitedNode node = new LimitedNode(process)) {
             try {
                 node.start();

@@ -94,8 +94,9 @@ public final class ForwardingMetadata implements MetadataService {
             ControllerRequest<Q, A> what, Q request, ClusterImage before, boolean repeated) {
         AsItCame errand = new AsItCame(what.api(), request);
         long timeoutMs = Math.clamp(what.timeoutMs().applyAsInt(request), MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
-        CompletableFuture<A> answer =
-                controller.send(errand, timeoutMs, AbstractResponse.class).thenApply(response -> (A) compacted(response.data()));
+        CompletableFuture<A> answer = controller
+                .send(errand, timeoutMs, AbstractResponse.class)
+                .thenApply(response -> (A) compacted(response.data()));
         if (what.answered() == ControllerRequest.Answered.AT_ONCE) return answer;
         return answer.thenCompose(decided -> controller.barrier(timeoutMs).thenApply(_ -> {
             if (repeated || errand.timesSent() > 1) LateAnswers.settle(request, decided, before, image.current());
@@ -103,13 +104,15 @@ public final class ForwardingMetadata implements MetadataService {
         }));
     }
 
-    /// Lets topics with equal configs share one list, as they did on the controller. Parsed separately, those of a large
+    /// Lets topics with equal configs share one list, as they did on the controller. Parsed separately, those of a
+    /// large
     /// CreateTopics take tens of megabytes, and as much again when they are encoded.
     private static ApiMessage compacted(ApiMessage response) {
         if (response instanceof CreateTopicsResponseData created) {
             Map<List<CreatableTopicConfigs>, List<CreatableTopicConfigs>> shared = new HashMap<>();
             for (CreatableTopicResult topic : created.topics()) {
-                if (topic.configs() != null) topic.setConfigs(shared.computeIfAbsent(topic.configs(), configs -> configs));
+                if (topic.configs() != null)
+                    topic.setConfigs(shared.computeIfAbsent(topic.configs(), configs -> configs));
             }
         }
         return response;

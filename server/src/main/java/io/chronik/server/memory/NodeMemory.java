@@ -69,7 +69,7 @@ public final class NodeMemory implements ImageListener {
     public void onImage(ImageDelta delta) {
         ClusterImage after = delta.after();
         image = after;
- metadataBytes = new ConcurrentHashMap<>();
+        metadataBytes = new ConcurrentHashMap<>();
         if (!delta.nodes().isEmpty() || !delta.configs().isEmpty())
             pools.forEach((kind, pool) -> pool.setLimit(limits.of(kind, after)));
         shareOut(MemoryKind.GROUPS, Topic.GROUP_METADATA_TOPIC_NAME, delta);
@@ -104,11 +104,13 @@ public final class NodeMemory implements ImageListener {
     /// Of every kind. May visit all metadata, so not for an event loop.
     public List<Use> uses() {
         Map<MemoryKind, Long> known = metadataBytes; // Read first: `image` is then at least as new.
-ClusterImage now = image;
+        ClusterImage now = image;
         List<Use> uses = new ArrayList<>();
         for (MemoryKind kind : MemoryKind.values()) {
             MemoryPool pool = pools.get(kind);
-            long usedBytes = pool == null ? known.computeIfAbsent(kind, _ -> MetadataCosts.usedBytes(kind, now)) : pool.usedBytes();
+            long usedBytes = pool == null
+                    ? known.computeIfAbsent(kind, _ -> MetadataCosts.usedBytes(kind, now))
+                    : pool.usedBytes();
             MemoryLimit limit = pool == null ? limits.of(kind, now) : pool.limit();
             uses.add(new Use(
                     kind,

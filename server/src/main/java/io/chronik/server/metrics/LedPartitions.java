@@ -56,7 +56,8 @@ final class LedPartitions implements LeadershipListener {
         long messages = over.messages();
         ended += messages;
         // Deleted topics are removed only by a scrape, which may never come.
- if (endedByTopic.size() < MAX_TOPICS || endedByTopic.containsKey(partition.topic())) endedByTopic.merge(partition.topic(), messages, Long::sum);
+        if (endedByTopic.size() < MAX_TOPICS || endedByTopic.containsKey(partition.topic()))
+            endedByTopic.merge(partition.topic(), messages, Long::sum);
     }
 
     synchronized long messages() {

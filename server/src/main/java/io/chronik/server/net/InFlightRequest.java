@@ -26,7 +26,7 @@ final class InFlightRequest implements ClientRequest {
 
     private static final int LARGE_BYTES = 16 * 1024;
 
-private final KafkaConnection connection;
+    private final KafkaConnection connection;
     private final RequestHeader header;
     private final AbstractRequest body;
     private final int requestBytes;

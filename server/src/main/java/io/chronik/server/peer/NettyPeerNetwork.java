@@ -38,8 +38,8 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private final OutgoingTls tls;
     private final SilenceClock clock;
     private volatile boolean closed;
- /// Started with the first request to the controller. Guarded by this.
- private @Nullable EventLoops controllerLoop;
+    /// Started with the first request to the controller. Guarded by this.
+    private @Nullable EventLoops controllerLoop;
 
     /// Raft's and the heartbeats' connections are on `loops`, the replicas' on `dataLoops`: records must not delay
     /// heartbeats. Both stay the caller's to close, after this. `resolver` looks up host names and may block.
@@ -90,7 +90,8 @@ public final class NettyPeerNetwork implements PeerNetwork {
         return new PeerLink(dialer, timeouts, address, () -> new PeerIdentity(clientId, clusterId.get(), nodeId));
     }
 
-    /// A forwarded request and its response can take long to encode and parse, which neither heartbeats nor records should
+    /// A forwarded request and its response can take long to encode and parse, which neither heartbeats nor records
+    /// should
     /// wait for.
     private synchronized EventLoops loopsFor(Purpose purpose) {
         if (purpose != Purpose.CONTROLLER || closed) return OF_DATA.contains(purpose) ? dataLoops : loops;

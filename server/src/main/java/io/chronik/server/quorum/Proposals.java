@@ -1,9 +1,12 @@
 package io.chronik.server.quorum;
 
+import io.chronik.metadata.Command;
+import io.chronik.metadata.SecurityCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -18,8 +21,21 @@ final class Proposals {
     /// Bytes appended and not yet committed: three of the library's ten batches at most.
     private static final int WINDOW_BYTES = 16 << 20;
 
-    /// Largest piece handed over at once. A proposal up to this size is one atomic batch of the log.
+    /// Largest piece handed over at once. A proposal up to this size is one atomic batch of the log, unless it is a
+    /// long
+    /// run of [#INDEPENDENT] commands.
     private static final int PIECE_BYTES = 4 << 20;
+    /// A follower does not fetch while it applies a batch, and a leader that sees no fetches resigns. So long runs of
+    /// commands are appended this many at a time, each piece when the one before is committed.
+    private static final int PACED_ENTRIES = 500;
+    /// Two neighbouring commands of one of these types need not be committed together.
+    private static final Set<Class<? extends Command>> INDEPENDENT = Set.of(
+            Command.CreateTopic.class,
+            Command.DeleteTopic.class,
+            Command.SetConfig.class,
+            Command.AssignPartition.class,
+            SecurityCommand.SetCredential.class,
+            SecurityCommand.SetQuotas.class);
 
     private final RaftClient<RaftEntry> client;
     private final Deque<Piece> waiting = new ArrayDeque<>();
@@ -54,12 +70,18 @@ final class Proposals {
     void pump() {
         List<Piece> refused = new ArrayList<>();
         synchronized (this) {
-            while (!waiting.isEmpty() && (appended.isEmpty() || appendedBytes < WINDOW_BYTES)) {
+            while (!waiting.isEmpty() && hasRoom()) {
                 Piece piece = waiting.removeFirst();
                 if (!append(piece)) refused.add(piece);
             }
         }
         refused.forEach(Piece::fail);
+    }
+
+    private boolean hasRoom() {
+        if (appended.isEmpty()) return true;
+        return appendedBytes < WINDOW_BYTES
+                && appended.getLast().piece().entries().size() < PACED_ENTRIES;
     }
 
     /// Everything up to `lastIndex`, which the leader of `epoch` wrote, is applied.
@@ -117,7 +139,8 @@ final class Proposals {
         List<RaftEntry> gathered = new ArrayList<>();
         int bytes = 0;
         for (RaftEntry entry : entries) {
-            if (!gathered.isEmpty() && bytes + entry.sizeBytes() > PIECE_BYTES) {
+            boolean full = !gathered.isEmpty() && bytes + entry.sizeBytes() > PIECE_BYTES;
+            if (full || (gathered.size() >= PACED_ENTRIES && areIndependent(gathered.getLast(), entry))) {
                 pieces.add(new Piece(epoch, List.copyOf(gathered), bytes, false, done));
                 gathered.clear();
                 bytes = 0;
@@ -127,6 +150,11 @@ final class Proposals {
         }
         pieces.add(new Piece(epoch, List.copyOf(gathered), bytes, true, done));
         return pieces;
+    }
+
+    private static boolean areIndependent(RaftEntry one, RaftEntry next) {
+        Class<? extends Command> type = one.command().getClass();
+        return INDEPENDENT.contains(type) && type.isInstance(next.command());
     }
 
     private record Piece(int epoch, List<RaftEntry> entries, int bytes, boolean last, CompletableFuture<Long> done) {

@@ -158,7 +158,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         return leader;
     }
 
-    /// Proposals are committed in the order of the calls, and each of up to 4 MiB as one batch: all or nothing.
+    /// Proposals are committed in the order of the calls, and each of up to 4 MiB as one batch: all or nothing. Only
+    /// hundreds of independent commands, such as new topics, are committed in several.
     @Override
     public CompletableFuture<Long> propose(int epoch, List<Command> commands) {
         List<RaftEntry> entries = new ArrayList<>(commands.size());
