@@ -2,6 +2,7 @@ package io.chronik.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.MemoryKind;
 import io.chronik.console.Console;
 import io.chronik.coordinators.transactions.TransactionSettings;
 import io.chronik.metadata.config.ConfigKey;
@@ -60,6 +61,8 @@ class HonouredSettingsAreReadTest {
                 }
             }
         }
+        if (CALLS.contains("io/chronik/base/MemoryKind.setting"))
+            for (MemoryKind kind : MemoryKind.values()) TEXTS.add(kind.setting());
     }
 
     @Test
