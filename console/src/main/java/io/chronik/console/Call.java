@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.utils.Utils;
 
 /// One request to a route.
 ///
@@ -27,6 +28,9 @@ import org.apache.kafka.common.acl.AclOperation;
 record Call(Request request, JsonObject given, Supplier<Clients> clients) {
     /// Stands in a path for a name that cannot, such as `..`; the query or the body has it then.
     private static final String ELSEWHERE = "-";
+
+    /// These are not sent to the cluster as one string.
+    private static final Set<String> LONG_PARAMETERS = Set.of("key", "value", "headers", "configs", "cursor", "at");
 
     static JsonObject given(Request request, Map<String, String> inPath) {
         Map<String, Optional<String>> all = new HashMap<>(body(request).fields());
@@ -38,7 +42,21 @@ record Call(Request request, JsonObject given, Supplier<Clients> clients) {
         inPath.forEach((name, value) -> {
             if (!value.equals(ELSEWHERE) || !all.containsKey(name)) all.put(name, Optional.of(value));
         });
-        return new JsonObject(all);
+        JsonObject given = new JsonObject(all);
+        all.forEach((name, value) -> {
+            if (!LONG_PARAMETERS.contains(name)) checkLength(name, value.orElse(""));
+        });
+        given.object("configs").fields().forEach((name, value) -> {
+            checkLength("the name of a setting", name);
+            checkLength("the value of a setting", value.orElse(""));
+        });
+        return given;
+    }
+
+    /// A string that Kafka's protocol cannot carry would end the thread of the admin client, which requests share.
+    private static void checkLength(String what, String text) {
+        if (Utils.utf8Length(text) > Short.MAX_VALUE)
+            throw new Failure(what + " is too long: the limit of Kafka's protocol is " + Short.MAX_VALUE + " bytes");
     }
 
     private static JsonObject body(Request request) {

@@ -300,6 +300,18 @@ class ConsoleRoutesTest {
     }
 
     @Test
+    void aNameThatTheProtocolCannotCarryIsRejectedAndBreaksNothing() {
+        String name = "ü".repeat(16_384);
+
+        assertThat(http.ask("DELETE", "groups/-", "{'group':'" + name + "'}").body())
+                .contains("group is too long", "32767 bytes");
+        assertThat(http.ask("POST", "topics", "{'topic':'t','configs':{'a':'" + name + "'}}")
+                        .body())
+                .contains("32767 bytes");
+        assertThat(http.ask("GET", "topics", "").status()).isEqualTo(200);
+    }
+
+    @Test
     void largeRecordsAreTakenAgainAndAgain() {
         http.ask("POST", "topics", "{'topic':'large'}").json();
         for (int i = 0; i < 6; i++)
