@@ -58,7 +58,7 @@ final class Mutants {
                         "ReplicaProgress.java",
                         "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
                         "return follower.durableEnd >= highWatermark;",
-                        List.of(294L)),
+                        List.of(90L)),
                 replication("the first fetch does not wait for a sync", "Following", """
                     void begin() {
                             syncThenFetch();""", """
@@ -87,9 +87,7 @@ final class Mutants {
                         replica.become(anew);
                         anew.advanceSelf();
                     }""",
-                        132L,
-                        200L,
-                        238L),
+                        50L),
                 replication(
                         "a new leader says at once where the log ends",
                         "Leading",
@@ -122,7 +120,7 @@ final class Mutants {
                         "ProducerStates.java",
                         "if (since) onAppended(buffer, at, nowMs);",
                         "",
-                        List.of(45L, 73L, 78L)),
+                        List.of(20L)),
                 new Mutant(
                         "a cut forgets what was synced of the log",
                         "log",
@@ -140,9 +138,7 @@ final class Mutants {
                         "AlterPartitions",
                         "if (asked.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
                         "",
-                        105L,
-                        217L,
-                        268L),
+                        126L),
                 metadata(
                         "an earlier registration joins",
                         "AlterPartitions",

@@ -25,9 +25,7 @@ final class TransactionMutants {
                     "TransactionShard",
                     "else if (transaction.status() == Transaction.Status.ONGOING) watch(id, transaction);",
                     "",
-                    78L,
-                    133L,
-                    138L),
+                    91L),
             coordinator(
                     "a transaction whose time is over stays open",
                     "TransactionShard",
