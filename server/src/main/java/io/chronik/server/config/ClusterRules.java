@@ -116,12 +116,15 @@ final class ClusterRules {
         rules.checkNode();
     }
 
-    private void checkNode() {
+    static void checkRoles(NodeSettings settings, List<String> problems) {
         Set<String> roles = Set.copyOf(settings.list("process.roles"));
         if (!roles.equals(Set.of("broker", "controller")))
             problems.add("process.roles is " + String.join(",", settings.list("process.roles"))
                     + "; every Chronik node is both: write broker,controller or remove it. Separate controllers are not"
                     + " needed: give each broker a controller listener, and list the brokers in " + VOTERS);
+    }
+
+    private void checkNode() {
         int nodeId = settings.number("node.id");
         if (nodeId < 0) problems.add("node.id is " + nodeId + "; it must be 0 or more");
     }

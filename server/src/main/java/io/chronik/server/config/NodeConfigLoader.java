@@ -59,7 +59,14 @@ public final class NodeConfigLoader {
     }
 
     private static NodeConfig make(NodeSettings settings, Rules rules, List<String> notices) {
-        Listeners listeners = rules.follow(problems -> new ListenerPlan(settings, problems, notices).make());
+        NodeSettings ofCombinedNode = rules.follow(problems -> {
+            ClusterRules.checkRoles(settings, problems);
+            return settings;
+        });
+        // Advice about the listeners and voters of a separate broker or controller would point the wrong way.
+        Listeners listeners = ofCombinedNode == null
+                ? null
+                : rules.follow(problems -> new ListenerPlan(settings, problems, notices).make());
         ClusterConfig cluster = rules.follow(problems -> {
             if (listeners != null) return ClusterRules.read(settings, listeners, problems, notices);
             ClusterRules.checkWithoutListeners(settings, problems);

@@ -180,7 +180,8 @@ final class SettingsCheck {
         }
         Optional<String> foreign = ForeignSettings.reason(setting.name());
         if (foreign.isPresent() || ForeignSettings.isOfClients(setting.name())) {
-            ignore(setting.name(), foreign.orElse("it is a property of clients, not of brokers"));
+            String variable = setting.origin().startsWith("KAFKA_") ? " (" + setting.origin() + ")" : "";
+            ignore(setting.name(), foreign.orElse("it is a property of clients, not of brokers") + variable);
             return;
         }
         String line = "Unknown setting " + setting.name() + " (" + setting.origin() + ")" + meant(setting.name());

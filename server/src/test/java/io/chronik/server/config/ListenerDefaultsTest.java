@@ -169,6 +169,17 @@ class ListenerDefaultsTest {
                 .anyMatch(line -> line.startsWith("Replication is neither encrypted nor authenticated"));
     }
 
+    @Test
+    void aSeparateControllerGetsOneRecipe() {
+        assertThatThrownBy(() -> load("process.roles=controller", "listeners=CONTROLLER://:9093", "node.id=3", TWO))
+                .isInstanceOfSatisfying(
+                        ConfigProblem.class,
+                        problem -> assertThat(problem.lines())
+                                .singleElement()
+                                .asString()
+                                .contains("list the brokers in controller.quorum.voters"));
+    }
+
     private static Listener client(NodeConfig config) {
         return config.listeners().clients().getFirst();
     }

@@ -52,7 +52,7 @@ class ReportedSettingsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         KAFKA_PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS | producer.id.expiration.check.interval.ms is ignored
-        KAFKA_CFG_MAX_PARTITION_FETCH_BYTES            | a property of clients
+        KAFKA_CFG_MAX_PARTITION_FETCH_BYTES            | not of brokers (KAFKA_CFG_MAX_PARTITION_FETCH_BYTES)
         KAFKA_CLIENT_USERS                             | Bitnami's image
         KAFKA_MAX_MESSAGE_BYTES                        | did you mean message.max.bytes?
         """)
