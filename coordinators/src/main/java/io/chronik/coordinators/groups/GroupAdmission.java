@@ -44,6 +44,8 @@ final class GroupAdmission {
     private final Timer timer;
     /// Member ids that were handed out (KIP-394). The coordinator keeps each until it joins or its session times out.
     private final Map<String, PendingId> pendingIds = new ConcurrentHashMap<>();
+    /// What they take, by group.
+    private final Map<String, Long> pendingBytes = new ConcurrentHashMap<>();
     /// Consumer groups whose assignment is reserved by a request in flight.
     private final Set<String> beingAssigned = ConcurrentHashMap.newKeySet();
     private volatile ClusterImage image = ClusterImage.EMPTY;
@@ -85,7 +87,7 @@ final class GroupAdmission {
                     if (response.errorCode() == Errors.NONE.code())
                         ledger.onJoined(groupId, response.memberId(), response.generationId(), memberBytes);
                     else if (response.errorCode() == Errors.MEMBER_ID_REQUIRED.code())
-                        keepPendingId(response.memberId(), idBytes, request.sessionTimeoutMs());
+                        keepPendingId(groupId, response.memberId(), idBytes, request.sessionTimeoutMs());
                     return response;
                 }));
     }
@@ -189,7 +191,8 @@ final class GroupAdmission {
         long groupBytes = ledger.bytesOf(groupId);
         long bytes = groupBytes == 0 ? growth + GroupCosts.group(groupId) : growth;
         if (bytes <= 0) return request.get();
-        boolean large = groupBytes + bytes > pool.limit().bytes() * LARGE_GROUP;
+        boolean large = groupBytes + pendingBytes.getOrDefault(groupId, 0L) + bytes
+                > pool.limit().bytes() * LARGE_GROUP;
         boolean fits = groupBytes == 0 ? pool.fits(bytes) : pool.fitsInReserve(bytes, large ? 0.5 : 1);
         if (!fits) throw pool.reject(about(what, groupId), bytes);
         pool.add(bytes);
@@ -205,9 +208,9 @@ final class GroupAdmission {
         return what + " group " + MemoryLimit.quoted(groupId);
     }
 
-    private void keepPendingId(String memberId, long bytes, int sessionTimeoutMs) {
-        PendingId pending = new PendingId(memberId, bytes, sessionTimeoutMs);
-        pool.add(bytes);
+    private void keepPendingId(String groupId, String memberId, long bytes, int sessionTimeoutMs) {
+        PendingId pending = new PendingId(groupId, memberId, bytes, sessionTimeoutMs);
+        countPending(groupId, bytes);
         pendingIds.put(memberId, pending);
         timer.add(pending);
     }
@@ -216,15 +219,22 @@ final class GroupAdmission {
         PendingId pending = pendingIds.remove(memberId);
         if (pending == null) return;
         pending.cancel();
-        pool.add(-pending.bytes);
+        countPending(pending.groupId, -pending.bytes);
+    }
+
+    private void countPending(String groupId, long bytes) {
+        pool.add(bytes);
+        pendingBytes.merge(groupId, bytes, (before, more) -> before + more == 0 ? null : before + more);
     }
 
     private final class PendingId extends TimerTask {
+        private final String groupId;
         private final String memberId;
         private final long bytes;
 
-        PendingId(String memberId, long bytes, int sessionTimeoutMs) {
+        PendingId(String groupId, String memberId, long bytes, int sessionTimeoutMs) {
             super(sessionTimeoutMs);
+            this.groupId = groupId;
             this.memberId = memberId;
             this.bytes = bytes;
         }

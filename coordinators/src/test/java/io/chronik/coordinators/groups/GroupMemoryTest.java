@@ -88,6 +88,16 @@ class GroupMemoryTest {
     }
 
     @Test
+    void theUnusedMemberIdsOfOneGroupCannotTakeTheWholeReserve() {
+        // When
+        int ids = 0;
+        while (ids < 1_000 && errorOf(join("runaway", 9, 100)) == Errors.MEMBER_ID_REQUIRED) ids++;
+
+        // Then
+        assertThat(pool.usedBytes()).isBetween(LIMIT_BYTES, LIMIT_BYTES * 9 / 8);
+    }
+
+    @Test
     void aMemberCountsWithItsMetadataUntilItLeaves() {
         // Given
         String member = await(join("g", 3, 150_000)).memberId();
