@@ -75,7 +75,8 @@ class MemoryLimitsTest {
             node.restart();
 
             node.assertServes();
-            assertThat(Flood.GROUPS.run(node.creator(), 1_000).created()).isZero();
+            // About 100 fit. Requests in flight reserve memory, so the first flood may have left room for a few.
+            assertThat(Flood.GROUPS.run(node.creator(), 1_000).created()).isLessThan(50);
             assertOk(List.of(node.creator().setConfig(ConfigResource.Type.BROKER, "", setting(Flood.GROUPS), "10")));
             assertOk(node.creator().offsets(List.of("one-more"), 1, ""));
             for (int i = 0; i < 2; i++) assertOk(List.of(node.creator().deleteTopic(Flood.TOPICS.name(i))));
