@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
@@ -18,6 +19,10 @@ import org.apache.kafka.common.requests.ApiError;
 /// What a node checks of a change of settings before it asks the controller, which checks names, values and existence.
 /// Only a node knows what it was started with, and which of its settings it can change while it runs.
 public final class ConfigChangeCheck {
+    /// The authorizer and the controller read no dynamic settings of a single node.
+    private static final Set<String> ONLY_FOR_ALL_NODES =
+            Set.of("super.users", "allow.everyone.if.no.acl.found", "unclean.leader.election.enable");
+
     private final KafkaConfigCatalog catalog;
     private final NodeConfig node;
 
@@ -44,6 +49,8 @@ public final class ConfigChangeCheck {
         for (ConfigChange change : changes) {
             Optional<UpdateMode> mode = catalog.updateMode(change.name());
             if (mode.isEmpty() || change.operation() == AlterConfigOp.OpType.DELETE) continue;
+            if (!name.isEmpty() && ONLY_FOR_ALL_NODES.contains(change.name()))
+                return invalid(change.name() + " is the same for all nodes; set it for the entity default");
             if (mode.get() == UpdateMode.READ_ONLY) fixed.add(change.name());
             else if (mode.get() == UpdateMode.PER_NODE && name.isEmpty()) onlyForOne.add(change.name());
         }

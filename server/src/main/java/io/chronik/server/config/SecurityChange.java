@@ -12,16 +12,13 @@ import org.apache.kafka.common.config.ConfigResource;
 final class SecurityChange {
     private static final String CERTIFICATE = "chronik.tls.certificate";
     private static final String AUTHORITIES = "chronik.tls.authorities";
-    /// The authorizer reads no dynamic settings of a single node.
-    private static final List<String> OF_THE_AUTHORIZER = List.of("super.users", "allow.everyone.if.no.acl.found");
 
     private SecurityChange() {}
 
     /// Why `change`, good by itself, can not be made to node `name`, or to all when that is empty.
     static Optional<String> problem(ClusterImage image, String name, ConfigChange change) {
-        boolean ofCluster = change.name().equals(SecurityMode.NAME)
-                || change.name().equals(AUTHORITIES)
-                || (OF_THE_AUTHORIZER.contains(change.name()) && change.operation() != AlterConfigOp.OpType.DELETE);
+        boolean ofCluster =
+                change.name().equals(SecurityMode.NAME) || change.name().equals(AUTHORITIES);
         if (!ofCluster) return Optional.empty();
         if (!name.isEmpty())
             return Optional.of(change.name() + " is the same for all nodes; set it for the entity default");

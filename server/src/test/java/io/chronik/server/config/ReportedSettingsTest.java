@@ -93,10 +93,11 @@ class ReportedSettingsTest {
                 .hasMessageContaining(problem);
     }
 
-    @Test
-    void superUsersOfOneNodeWouldHaveNoEffectAndAreRejected() {
+    @ParameterizedTest
+    @CsvSource({"super.users, User:ann", "unclean.leader.election.enable, true"})
+    void aDynamicSettingThatWouldHaveNoEffectOnOneNodeIsRejected(String name, String value) {
         ConfigChangeCheck check = new ConfigChangeCheck(catalog, load(Map.of()));
-        List<ConfigChange> change = List.of(new ConfigChange("super.users", AlterConfigOp.OpType.SET, "User:ann"));
+        List<ConfigChange> change = List.of(new ConfigChange(name, AlterConfigOp.OpType.SET, value));
         assertThat(check.problem(ClusterImage.EMPTY, ClusterImage.ALL_NODES, change, false))
                 .isEmpty();
         assertThat(check.problem(
