@@ -41,6 +41,9 @@ classpath=target/test-classes:$(cat target/test.classpath)
 for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/classes*.aot; do
   [ ! -f "$archive" ] || opts+=("-Dit.archive=$archive" "-Dit.classpath=$(echo "${archive%/*}"/chronik-cli-*.jar)")
 done
+for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/commands*.aot; do
+  [ ! -f "$archive" ] || opts+=("-Dit.commands.archive=$archive")
+done
 for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/sentinel*.aot; do
   [ ! -f "$archive" ] || opts+=("-Dit.sentinel.archive=$archive")
 done
@@ -81,7 +84,7 @@ mkdir -p "$reports"
 rm -f "$reports"/*.xml
 TIMEFORMAT='%U %S'
 # shellcheck disable=SC2086
-{ time "$java" -XX:TieredStopAtLevel=1 -Xmx3g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+{ time "$java" -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xmx3g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
   ${IT_OPTS:-} ${opts[@]+"${opts[@]}"} -cp "$classpath" org.junit.platform.console.ConsoleLauncher execute \
   "${settings[@]/#/--config=}" "${stages[@]/#/--include-tag=}" --scan-classpath target/test-classes \
   "${classes[@]/#/--include-classname=.*\\.}" --reports-dir "$reports" --details=testfeed --disable-banner --disable-ansi-colors \

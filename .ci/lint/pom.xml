@@ -47,6 +47,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <fork>true</fork>
+          <executable>${project.basedir}/javac</executable>
           <compilerArgs combine.children="append">
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>

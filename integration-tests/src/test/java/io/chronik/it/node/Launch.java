@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// System properties choose: `it.kafka` names a script `SCRIPT PORT DIR [key=value…]` that runs a real Kafka in the
 /// foreground; `it.chronik` names a `bin/chronik`; without either, `java` runs `it.classpath`, or the class path of
 /// this JVM. `it.archive` is the archive of that class path's classes: a start takes a third as long with it.
-/// `it.sentinel.archive` is the same for the sentinel.
+/// `it.sentinel.archive` is the same for the sentinel, and `it.commands.archive` for all other commands.
 record Launch(List<String> command, String readyText, boolean isChronik) {
 
     /// Small, quick to start, and dead at once when memory runs out.
@@ -24,6 +24,8 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
             "-XX:+UseCompactObjectHeaders",
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=4",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-AOTReplayTraining",
             "-XX:+ExitOnOutOfMemoryError",
             "-Dio.netty.jfr.enabled=false",
             "--sun-misc-unsafe-memory-access=allow",
@@ -41,7 +43,7 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
     static Launch of(Place place, Path directory, Map<String, String> settings, List<String> jvmArguments) {
         String kafka = System.getProperty("it.kafka");
         return kafka == null
-                ? chronik(chronikCommand(jvmArguments), place, directory, settings)
+                ? chronik(chronikCommand("it.archive", jvmArguments), place, directory, settings)
                 : kafka(kafka, place.port, directory, settings);
     }
 
@@ -57,8 +59,13 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
         return new Launch(command, " ready", true);
     }
 
-    /// `chronik` up to and without its first argument.
-    static List<String> chronikCommand(List<String> jvmArguments) {
+    /// `chronik` up to and without its first argument, with the JVM flags that the launcher gives a command.
+    static List<String> clientCommand() {
+        return chronikCommand(
+                "it.commands.archive", List.of("--add-opens=java.management/java.lang.management=ALL-UNNAMED"));
+    }
+
+    private static List<String> chronikCommand(String archiveProperty, List<String> jvmArguments) {
         String launcher = System.getProperty("it.chronik");
         if (launcher != null) {
             return List.of(launcher);
@@ -66,7 +73,7 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM);
-        @Nullable String archive = System.getProperty("it.archive");
+        @Nullable String archive = System.getProperty(archiveProperty);
         if (archive != null) {
             // Not a word when the JVM refuses it: what a node says is read.
             command.addAll(List.of("-XX:AOTCache=" + archive, "-Xlog:cds*=off", "-Xlog:aot*=off"));

@@ -96,7 +96,7 @@ public final class NodeProcess implements Node, AutoCloseable {
 
     /// The `chronik` command up to its first argument, for what is not a node that runs.
     public static List<String> chronik() {
-        return Launch.chronikCommand(List.of());
+        return Launch.clientCommand();
     }
 
     /// Starts it and returns when it has said that it serves.
