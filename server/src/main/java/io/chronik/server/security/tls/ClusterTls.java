@@ -159,10 +159,11 @@ public final class ClusterTls {
     }
 
     /// For a listener of clients that has no TLS of its own. Before [#restore].
-    public Encryption ofListener(NodeSettings settings, String listener) {
+    public synchronized Encryption ofListener(NodeSettings settings, String listener) {
         OfListener tls = new OfListener(
                 settings.ofListener(listener), TlsOptions.ofCluster(settings, listener, ClientAuth.OPTIONAL));
-        alsoFor(tls);
+        // Before the HTTP port, so that a new certificate there means that Kafka clients get it too.
+        others.addFirst(tls);
         return tls;
     }
 
