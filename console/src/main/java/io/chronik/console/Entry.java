@@ -71,8 +71,7 @@ final class Entry {
     }
 
     /// `Authorization` may be meant for a proxy that has passed it on. So it can name a user, but is no reason to
-    /// reject
-    /// a request from the page, which has its own header, or a request to an open cluster.
+    /// reject a request from the page, which has its own header, or a request to an open cluster.
     private Optional<KafkaPrincipal> user(Request request) {
         boolean isOpen = !node.rulesCount().getAsBoolean() && anonymous.admits(request.client());
         boolean mayBeForProxy = isOpen || isFromPage(request);

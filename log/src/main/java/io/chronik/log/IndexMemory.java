@@ -4,10 +4,8 @@ import io.chronik.base.MemoryPool;
 import org.jspecify.annotations.Nullable;
 
 /// Counts what one log keeps in memory to find batches in its active segment, which grows with the data written,
-/// against
-/// the node's limit for all logs. No write is rejected for it. Over the limit the log indexes fewer batches instead,
-/// and a
-/// read scans more headers. Owned by the log's lane.
+/// against the node's limit for all logs. No write is rejected for it. Over the limit the log indexes fewer batches
+/// instead, and a read scans more headers. Owned by the log's lane.
 final class IndexMemory {
     private static final int SPARSE_INTERVAL_BYTES = 512 * 1024;
     /// This much is part of what a replica is estimated to cost.

@@ -83,8 +83,7 @@ public interface PartitionLog extends AutoCloseable {
     void countProducersIn(MemoryPool pool);
 
     /// From now on the index of the active segment counts in `pool`. While that is full, the log indexes fewer batches
-    /// than
-    /// `index.interval.bytes` asks for. Called at most once.
+    /// than `index.interval.bytes` asks for. Called at most once.
     void countIndexesIn(MemoryPool pool);
 
     /// Frees the state of producers that have no open transaction and last appended before `olderThanMs`. Such a

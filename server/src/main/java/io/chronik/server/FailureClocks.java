@@ -6,8 +6,7 @@ import io.chronik.server.liveness.SilenceClock;
 import java.util.stream.Stream;
 
 /// The clock of each timeout that detects a failure. Defaults are extended on an overloaded machine; a group of
-/// timeouts
-/// of which the operator has set one is not.
+/// timeouts of which the operator has set one is not.
 ///
 /// @param sessions fencing by the controller, a node's own isolation, and the sentinel
 /// @param quorum fetches, elections and requests of the metadata quorum

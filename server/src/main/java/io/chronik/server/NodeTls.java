@@ -33,9 +33,8 @@ record NodeTls(
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
 
     /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
-    /// listener
-    /// with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's settings.
-    /// Blocks on the disk.
+    /// listener with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's
+    /// settings. Blocks on the disk.
     static NodeTls open(NodeConfig config, Strands strands, CertificateMeter meter) throws BadKeys {
         SaslListeners sasl = sasl(config);
         KeyWatch watch = new KeyWatch(strands.lane("keys"), strands.workers(), meter);

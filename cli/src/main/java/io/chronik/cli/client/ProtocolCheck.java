@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// connection, and Kafka's clients then retry until their timeout.
 ///
 /// The check begins as the client itself would, so a correct configuration costs one request and leaves no warning in
-/// the
-/// node's log. It reports only what a second connection has confirmed, and leaves everything else to the client.
+/// the node's log. It reports only what a second connection has confirmed, and leaves everything else to the client.
 final class ProtocolCheck {
     private static final int PATIENCE_MS = 1_500;
     /// Versions that every broker since Kafka 1.0 supports.

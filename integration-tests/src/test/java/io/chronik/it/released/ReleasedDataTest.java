@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Each data directory that a released version has written opens whole: every record, setting, committed offset, user
 /// and ACL is there, and it goes on. `released/RELEASE/NAME.tar.zst` has the directories, `NAME.txt` what clients read
-/// from them
-/// then; `-Dit.released.rewrite=DIRECTORY` writes these texts anew, for a new sample.
+/// from them then; `-Dit.released.rewrite=DIRECTORY` writes these texts anew, for a new sample.
 @Tag("node")
 class ReleasedDataTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released");

@@ -18,9 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Puts a [NodeConfig] together, later places winning: defaults, server.properties, `KAFKA_*` variables, `--set`,
-/// flags.
-/// Reads that file and those that its placeholders name, and changes nothing. Every problem found is reported at once,
-/// as [ConfigProblem].
+/// flags. Reads that file and those that its placeholders name, and changes nothing. Every problem found is reported at
+/// once, as [ConfigProblem].
 public final class NodeConfigLoader {
     private static final String UNKNOWN = "config.unknown";
 

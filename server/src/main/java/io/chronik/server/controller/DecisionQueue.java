@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the controller's decisions one at a time. Those about requests may take long, so they run on another thread,
 /// and the controller's lane stays free to answer heartbeats. Decisions that arrive meanwhile wait here, those that
-/// keep
-/// partitions available before those of clients. Belongs to the controller's lane; [ControllerService] bounds it.
+/// keep partitions available before those of clients. Belongs to the controller's lane; [ControllerService] bounds it.
 final class DecisionQueue {
     /// Who wants a decision.
     enum Origin {

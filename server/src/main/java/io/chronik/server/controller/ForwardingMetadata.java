@@ -105,8 +105,7 @@ public final class ForwardingMetadata implements MetadataService {
     }
 
     /// Lets topics with equal configs share one list, as they did on the controller. Parsed separately, those of a
-    /// large
-    /// CreateTopics take tens of megabytes, and as much again when they are encoded.
+    /// large CreateTopics take tens of megabytes, and as much again when they are encoded.
     private static ApiMessage compacted(ApiMessage response) {
         if (response instanceof CreateTopicsResponseData created) {
             Map<List<CreatableTopicConfigs>, List<CreatableTopicConfigs>> shared = new HashMap<>();

@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
 /// Pure.
 ///
 /// Each proxy appends the peer that it saw, and a client can send anything before that. So the list is read from its
-/// end,
-/// and the first address that is not a trusted proxy is the client.
+/// end, and the first address that is not a trusted proxy is the client.
 record TrustedProxies(List<Subnet> subnets) {
     /// For a client whose address the proxy withholds. The proxy's own address would grant the proxy's permissions.
     private static final InetAddress UNKNOWN = InetAddress.ofLiteral("0.0.0.0");

@@ -15,8 +15,7 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.Altera
 
 /// Keeps this node's heap size in the metadata ([MemoryLimits#NODE_HEAP]), so that every node knows the smallest one. A
 /// node that is alone writes nothing. A controller of an earlier release rejects the report, so it is repeated until
-/// the
-/// metadata has it. Belongs to its lane.
+/// the metadata has it. Belongs to its lane.
 public final class HeapReport implements ImageListener {
     private static final long RETRY_MS = 5_000;
 

@@ -37,9 +37,8 @@ public interface ClientRequest {
     }
 
     /// Runs `work`, a part of this request that may take long, on a thread that carries no connections. When the
-    /// handler
-    /// calls this, the connection's next request is not handled before `work` has returned, so requests still take
-    /// effect in order. `work` must not throw. Without an event loop it runs at once.
+    /// handler calls this, the connection's next request is not handled before `work` has returned, so requests
+    /// still take effect in order. `work` must not throw. Without an event loop it runs at once.
     default void offLoop(Runnable work) {
         work.run();
     }

@@ -9,8 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// The threads for request work that would take too long on an event loop: parsing a large frame, a handler whose cost
 /// grows with the cluster, and encoding its response. A thread exists only while there is work. They are few, which
-/// also
-/// bounds the number of large responses that are built at the same time.
+/// also bounds the number of large responses that are built at the same time.
 ///
 /// The queue is bounded by what feeds it: the requests in flight of each connection.
 final class RequestThreads implements Executor, AutoCloseable {

@@ -91,8 +91,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
     }
 
     /// A forwarded request and its response can take long to encode and parse, which neither heartbeats nor records
-    /// should
-    /// wait for.
+    /// should wait for.
     private synchronized EventLoops loopsFor(Purpose purpose) {
         if (purpose != Purpose.CONTROLLER || closed) return OF_DATA.contains(purpose) ? dataLoops : loops;
         if (controllerLoop == null) controllerLoop = EventLoops.start(1);

@@ -22,8 +22,7 @@ final class Proposals {
     private static final int WINDOW_BYTES = 16 << 20;
 
     /// Largest piece handed over at once. A proposal up to this size is one atomic batch of the log, unless it is a
-    /// long
-    /// run of [#INDEPENDENT] commands.
+    /// long run of [#INDEPENDENT] commands.
     private static final int PIECE_BYTES = 4 << 20;
     /// A follower does not fetch while it applies a batch, and a leader that sees no fetches resigns. So long runs of
     /// commands are appended this many at a time, each piece when the one before is committed.

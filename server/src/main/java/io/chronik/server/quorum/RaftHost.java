@@ -50,8 +50,7 @@ import org.slf4j.LoggerFactory;
 /// Runs the library on one thread of its own, which writes the log, applies what is committed to the
 /// [image][AppliedImage] and tells the [follower][Events]. A second thread exists while a snapshot is written or old
 /// files are deleted. A node that can't write or apply its metadata must stop, so a failure on the Raft thread is
-/// fatal,
-/// unless the library only [rejected a peer's message][PeerMessageGuard].
+/// fatal, unless the library only [rejected a peer's message][PeerMessageGuard].
 public final class RaftHost implements MetadataLog, AutoCloseable {
     /// What happens to the quorum, told on the Raft thread; must not block.
     public interface Events {

@@ -18,8 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The keys and trusted certificates that Kafka's `ssl.*` settings name: PEM in files or in the settings, PKCS12, JKS
-/// or
-/// JCEKS. A file's content determines its format, whichever of these the type setting names. Blocks on the disk.
+/// or JCEKS. A file's content determines its format, whichever of these the type setting names. Blocks on the disk.
 final class KeyFiles {
     private static final int MAX_FILE_BYTES = 10 * 1024 * 1024;
     private static final List<String> TYPES = List.of("PEM", "PKCS12", "JKS", "JCEKS");

@@ -15,8 +15,8 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
 
 /// Converts the private keys that OpenSSL writes and the JDK does not read to unencrypted PKCS8. It is a class of its
-/// own
-/// so that Bouncy Castle is loaded only for such a key. Bouncy Castle reports damaged input with unchecked exceptions.
+/// own so that Bouncy Castle is loaded only for such a key. Bouncy Castle reports damaged input with unchecked
+/// exceptions.
 final class OpenSslKeys {
     /// Slow to make, and never installed in the JVM.
     private static final class Ciphers {
