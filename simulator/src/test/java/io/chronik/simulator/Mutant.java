@@ -2,11 +2,17 @@ package io.chronik.simulator;
 
 import java.util.List;
 
-/// A deliberate fault: `original`, which the source file of `module` has once, becomes `changed`. `file` is below the
-/// module's package. `seeds`: some that find it.
-record Mutant(String name, String module, String file, String original, String changed, List<Long> seeds) {
+/// A deliberate bug: `original`, which occurs exactly once in the source of the class `type`, is replaced by `changed`.
+///
+/// @param type the simple name of a class that is unique in the product
+/// @param seeds seeds that are known to detect the bug, and are tried first
+record Mutant(String name, String type, String original, String changed, List<Long> seeds) {
     Mutant {
         seeds = List.copyOf(seeds);
+    }
+
+    static Mutant mutant(String name, String type, String original, String changed, Long... seeds) {
+        return new Mutant(name, type, original, changed, List.of(seeds));
     }
 
     @Override

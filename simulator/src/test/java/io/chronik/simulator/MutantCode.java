@@ -5,12 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,20 +23,11 @@ import javax.tools.ToolProvider;
 /// The simulation with one [Mutant] in it: that source is compiled anew, in memory, and everything of Chronik is loaded
 /// anew beside it. The product has no switch for this.
 final class MutantCode extends ClassLoader {
-    private static final Path ROOT = root();
-
     private final Map<String, byte[]> compiled;
 
     private MutantCode(Map<String, byte[]> compiled) {
         super(MutantCode.class.getClassLoader());
         this.compiled = compiled;
-    }
-
-    private static Path root() {
-        Path here = Path.of("").toAbsolutePath();
-        return Files.isDirectory(here.resolve("simulator"))
-                ? here
-                : here.resolve("..").normalize();
     }
 
     static MutantCode of(Mutant mutant) {
@@ -93,35 +81,19 @@ final class MutantCode extends ClassLoader {
     }
 
     private static Map<String, byte[]> compile(Mutant mutant) {
-        String source = patched(mutant);
+        String source = MutantSources.patched(mutant);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter messages = new StringWriter();
         InMemory output = new InMemory(compiler.getStandardFileManager(null, null, null));
         List<String> options =
                 List.of("-proc:none", "-implicit:none", "-nowarn", "-classpath", System.getProperty("java.class.path"));
         boolean done = compiler.getTask(
-                        messages, output, null, options, null, List.of(new Source(mutant.file(), source)))
+                        messages, output, null, options, null, List.of(new Source(mutant.type() + ".java", source)))
                 .call();
         if (!done) throw new IllegalStateException(mutant.name() + " does not compile: " + messages);
         Map<String, byte[]> classes = new TreeMap<>();
         output.written.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
         return classes;
-    }
-
-    private static String patched(Mutant mutant) {
-        Path folder = ROOT.resolve(mutant.module())
-                .resolve("src/main/java")
-                .resolve("io/chronik")
-                .resolve(mutant.module());
-        try {
-            String source = Files.readString(folder.resolve(mutant.file()));
-            int at = source.indexOf(mutant.original());
-            boolean once = at >= 0 && source.indexOf(mutant.original(), at + 1) < 0;
-            if (!once) throw new IllegalStateException(mutant.name() + ": not once in " + mutant.file());
-            return source.replace(mutant.original(), mutant.changed());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static final class Source extends SimpleJavaFileObject {

@@ -1,5 +1,7 @@
 package io.chronik.simulator;
 
+import static io.chronik.simulator.Mutant.mutant;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,62 +24,61 @@ final class Mutants {
 
     private static List<Mutant> general() {
         return List.of(
-                replication("high watermark from the fastest replica", "ReplicaProgress", """
+                mutant("high watermark from the fastest replica", "ReplicaProgress", """
                     long smallest = Long.MAX_VALUE;
                             for (int replica : replicas) smallest = Math.min(smallest, durableEnd(replica));""", """
                     long smallest = 0;
                             for (int replica : replicas) smallest = Math.max(smallest, durableEnd(replica));"""),
-                replication(
+                mutant(
                         "diverged followers are not cut",
                         "Leading",
                         "if (position.lastFetchedEpoch() >= 0) {",
                         "if (position.fetchOffset() < 0) {"),
-                replication(
+                mutant(
                         "a shrunk in-sync set counts before it is committed",
                         "ReplicaProgress",
                         "open.add(proposal);",
                         "isr = proposal.replicas();"),
-                replication(
+                mutant(
                         "a grown in-sync set does not count until it is committed",
                         "ReplicaProgress",
                         "for (IsrProposal proposal : open) reached =",
                         "for (IsrProposal proposal : List.<IsrProposal>of()) reached ="),
-                replication(
+                mutant(
                         "the leader counts what it has not synced",
                         "Leading",
                         "long durableEnd = replica.log.view().durableEndOffset();",
                         "long durableEnd = replica.log.view().endOffset();"),
-                replication(
+                mutant(
                         "a replica joins below the high watermark",
                         "ReplicaProgress",
                         "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
                         "return follower.durableEnd >= 0;"),
                 new Mutant(
                         "a replica joins below the beginning of the leader's epoch",
-                        "replication",
-                        "ReplicaProgress.java",
+                        "ReplicaProgress",
                         "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
                         "return follower.durableEnd >= highWatermark;",
                         List.of(90L)),
-                replication("the first fetch does not wait for a sync", "Following", """
+                mutant("the first fetch does not wait for a sync", "Following", """
                     void begin() {
                             syncThenFetch();""", """
                     void begin() {
                             fetch(replica.log.view());""", 43L, 61L),
-                replication("no fetch waits for a sync", "Following", "if (replica.syncTheRest()) return;", ""),
-                replication(
+                mutant("no fetch waits for a sync", "Following", "if (replica.syncTheRest()) return;", ""),
+                mutant(
                         "a late answer is taken",
                         "Following",
                         "return state == State.FETCHING && fetched.fetchId() == askedId;",
                         "return fetched.fetchId() > 0;",
                         13L,
                         14L),
-                replication(
+                mutant(
                         "committed with too few in sync",
                         "ReplicaProgress",
                         "if (!hasEnoughInSync() || isr.isEmpty()) return false;",
                         "if (isr.isEmpty()) return false;"),
-                replication(
+                mutant(
                         "a change of settings forgets who is open",
                         "Partition",
                         "if (replica.role() instanceof Leading leading) leading.setMinInSync(newMinInSyncReplicas);",
@@ -88,7 +89,7 @@ final class Mutants {
                         anew.advanceSelf();
                     }""",
                         50L),
-                replication(
+                mutant(
                         "a new leader says at once where the log ends",
                         "Leading",
                         "return progress.highWatermark() >= electedEnd;",
@@ -96,12 +97,12 @@ final class Mutants {
                         12L,
                         13L,
                         14L),
-                replication(
+                mutant(
                         "a new leader takes its followers for caught up",
                         "ReplicaProgress",
                         "private long durableEnd;",
                         "private long durableEnd = Long.MAX_VALUE;"),
-                replication(
+                mutant(
                         "a follower believes its leader's high watermark",
                         "Following",
                         "long committed = Math.min(leaderHighWatermark, log.durableEndOffset());",
@@ -109,106 +110,91 @@ final class Mutants {
                         6L,
                         11L,
                         14L),
-                replication(
+                mutant(
                         "a duplicate is acknowledged before its original",
                         "Leading",
                         "acknowledge(duplicate.endOffset(), acks, timeoutMs, outcome, reply);",
                         "reply.on(outcome);"),
                 new Mutant(
                         "a cut forgets producers",
-                        "log",
-                        "ProducerStates.java",
+                        "ProducerStates",
                         "if (since) onAppended(buffer, at, nowMs);",
                         "",
                         List.of(20L)),
                 new Mutant(
                         "a cut forgets what was synced of the log",
-                        "log",
-                        "SyncProgress.java",
+                        "SyncProgress",
                         "endOffset = Math.min(endOffset, newEndOffset);",
                         "",
                         List.of()),
-                metadata(
+                mutant(
                         "a new process stands where the one before stood",
                         "Membership",
                         "NodeImage.State.FENCED, (elections, nodeId) -> elections.onRegistered(nodeId, heard));",
                         "NodeImage.State.ACTIVE, (elections, nodeId) -> List.of());"),
-                metadata(
+                mutant(
                         "a proposal on an older basis is committed",
                         "AlterPartitions",
                         "if (asked.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
                         "",
                         126L),
-                metadata(
+                mutant(
                         "an earlier registration joins",
                         "AlterPartitions",
                         "return present && node.orElseThrow().mayJoinIsr();",
                         "return true;",
                         170L,
                         195L),
-                metadata(
+                mutant(
                         "anybody is elected",
                         "PartitionElections",
                         "if (eligible.contains(replica) && mayLead(replica)) return replica;",
                         "if (mayLead(replica)) return replica;"),
                 new Mutant(
                         "a snapshot forgets settings",
-                        "metadata",
-                        "ImageSnapshot.java",
+                        "ImageSnapshot",
                         "new TreeMap<>(image.configOf(resource(topic))), out);",
                         "new TreeMap<>(), out);",
                         List.of()),
-                server(
+                mutant(
                         "a large change is applied in part",
-                        "quorum/AppliedImage.java",
+                        "AppliedImage",
                         "commands.forEach(changes::apply);",
                         "commands.stream().limit(2).forEach(changes::apply);"),
-                server(
+                mutant(
                         "a node follows the metadata from before its registration",
-                        "partitions/PartitionRegistry.java",
+                        "PartitionRegistry",
                         "return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();",
                         "return true;"),
-                server(
+                mutant(
                         "replicas that are open miss their new roles",
-                        "partitions/PartitionRegistry.java",
+                        "PartitionRegistry",
                         "if (partition != null) roles.tell(partition, state);",
                         ""),
-                server(
+                mutant(
                         "a coordinator serves before its high watermark tells what is committed",
-                        "coordinator/CoordinatorElections.java",
+                        "CoordinatorElections",
                         "if (!over && !view.servesLatest()) return;",
                         "",
                         100L,
                         103L,
                         364L),
-                server(
+                mutant(
                         "a commit of offsets is acknowledged when it is appended",
-                        "coordinator/ReplicaCoordinatorLog.java",
+                        "ReplicaCoordinatorLog",
                         "listener.onHighWatermark(view.highWatermark());",
                         "listener.onHighWatermark(view.log().endOffset());",
                         187L,
                         194L,
                         235L),
-                server(
+                mutant(
                         "a coordinator stays when its node does not lead any more",
-                        "coordinator/CoordinatorElections.java",
+                        "CoordinatorElections",
                         "coordinator.onResignation(partition.id().partition(), OptionalInt.of(leaderEpoch));",
                         "",
                         21L,
                         30L,
                         32L));
-    }
-
-    private static Mutant replication(String name, String type, String original, String changed, Long... seeds) {
-        return new Mutant(name, "replication", type + ".java", original, changed, List.of(seeds));
-    }
-
-    private static Mutant metadata(String name, String type, String original, String changed, Long... seeds) {
-        return new Mutant(name, "metadata", "controller/" + type + ".java", original, changed, List.of(seeds));
-    }
-
-    private static Mutant server(String name, String file, String original, String changed, Long... seeds) {
-        return new Mutant(name, "server", file, original, changed, List.of(seeds));
     }
 
     public static void main(String[] args) {
