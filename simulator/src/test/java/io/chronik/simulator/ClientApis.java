@@ -22,6 +22,7 @@ import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.chronik.server.peer.PeerNetwork;
+import io.chronik.simulator.environment.SimulatedProcess;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +34,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// What the clients of groups and transactions ask of a process, put together as `Node` does it.
-final class ClientApis {
+public final class ClientApis {
     private static final GroupSettings GROUPS = GroupSettings.of(Map.of("offsets.commit.timeout.ms", "400"));
     private static final TransactionSettings TRANSACTIONS = TransactionSettings.of(Map.of());
 
@@ -85,7 +86,7 @@ final class ClientApis {
         return new ClientApis(ofClients, coordinators.handlersOfNodes(), coordinators::close);
     }
 
-    void serve(ClientRequest request) {
+    public void serve(ClientRequest request) {
         Objects.requireNonNull(ofClients.get(request.body().apiKey())).handle(request);
     }
 
@@ -95,7 +96,7 @@ final class ClientApis {
     }
 
     /// False when the node has hung up on its clients.
-    boolean isOpen() {
+    public boolean isOpen() {
         return open;
     }
 

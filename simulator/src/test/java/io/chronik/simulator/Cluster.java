@@ -4,6 +4,16 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.SimulatedTopics.OfCoordinator;
+import io.chronik.simulator.client.SimulatedClient;
+import io.chronik.simulator.client.SimulatedGroups;
+import io.chronik.simulator.client.SimulatedTransactions;
+import io.chronik.simulator.client.TransactionalId;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.EventDigest;
+import io.chronik.simulator.environment.Faults;
+import io.chronik.simulator.environment.SimulatedNetwork;
+import io.chronik.simulator.environment.VirtualTime;
+import io.chronik.simulator.oracle.Oracle;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// All of a simulated cluster: 3 to 5 nodes, what they agree on, a network, clients, and who watches them.
-final class Cluster {
+public final class Cluster {
     private static final boolean TRACE = Boolean.getBoolean("sim.trace");
 
     /// How many seeds have groups, or transactions: their coordinators cost time.
@@ -35,7 +45,7 @@ final class Cluster {
     private long connections;
     private double runnablePerCpu;
 
-    static boolean hasTransactions(long seed) {
+    public static boolean hasTransactions(long seed) {
         return new Chance(seed, "transactions").percent(TRANSACTIONS_PERCENT);
     }
 
@@ -124,35 +134,35 @@ final class Cluster {
 
     /// Tells what happens, when asked to.
     @SuppressWarnings("AnnotateFormatMethod")
-    void trace(String what, Object... values) {
+    public void trace(String what, Object... values) {
         if (TRACE) System.out.printf("%9d us  %s%n", time.nowUs(), what.formatted(values));
     }
 
-    VirtualTime time() {
+    public VirtualTime time() {
         return time;
     }
 
-    EventDigest digest() {
+    public EventDigest digest() {
         return digest;
     }
 
-    Oracle oracle() {
+    public Oracle oracle() {
         return oracle;
     }
 
-    Faults faults() {
+    public Faults faults() {
         return faults;
     }
 
-    SimulatedNetwork network() {
+    public SimulatedNetwork network() {
         return network;
     }
 
-    SimulatedTopics topics() {
+    public SimulatedTopics topics() {
         return topics;
     }
 
-    SimulatedQuorum quorum() {
+    public SimulatedQuorum quorum() {
         return quorum;
     }
 
@@ -161,7 +171,7 @@ final class Cluster {
     }
 
     /// What is committed.
-    ClusterImage image() {
+    public ClusterImage image() {
         return quorum.image();
     }
 
@@ -174,19 +184,19 @@ final class Cluster {
         runnablePerCpu = runnable;
     }
 
-    long newConnectionId() {
+    public long newConnectionId() {
         return ++connections;
     }
 
-    List<SimulatedNode> nodes() {
+    public List<SimulatedNode> nodes() {
         return nodes;
     }
 
-    SimulatedNode node(int id) {
+    public SimulatedNode node(int id) {
         return nodes.get(id - 1);
     }
 
-    List<SimulatedClient> clients() {
+    public List<SimulatedClient> clients() {
         return clients;
     }
 
@@ -194,7 +204,7 @@ final class Cluster {
         return groups;
     }
 
-    SimulatedTransactions transactions() {
+    public SimulatedTransactions transactions() {
         return transactions;
     }
 }

@@ -11,6 +11,8 @@ import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.LogEndListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SimulatedProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

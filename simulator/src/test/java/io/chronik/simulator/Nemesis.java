@@ -2,6 +2,10 @@ package io.chronik.simulator;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.simulator.client.Operator;
+import io.chronik.simulator.client.SimulatedClient;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.Faults;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.chronik.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.simulator.environment.SimulatedProcess;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,7 @@
 package io.chronik.simulator;
 
 import io.chronik.server.net.ClientConnection;
+import io.chronik.simulator.environment.SimulatedProcess;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -10,20 +11,20 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /// A connection as the process sees it that was connected to.
-final class ServerEnd implements ClientConnection {
+public final class ServerEnd implements ClientConnection {
     private final SimulatedProcess process;
     private final long id;
     private final String listener;
     private final List<Runnable> closeEvents = new ArrayList<>();
     private boolean closed;
 
-    ServerEnd(SimulatedProcess process, long id, String listener) {
+    public ServerEnd(SimulatedProcess process, long id, String listener) {
         this.process = process;
         this.id = id;
         this.listener = listener;
     }
 
-    SimulatedProcess process() {
+    public SimulatedProcess process() {
         return process;
     }
 

@@ -12,6 +12,9 @@ import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.RaftHost;
 import io.chronik.simulator.SimulatedQuorum.Entries;
 import io.chronik.simulator.SimulatedQuorum.Proposal;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SimulatedProcess;
+import io.chronik.simulator.oracle.Oracle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One process' part in the [SimulatedQuorum], in place of `RaftHost`: it applies to the real image what it hears to be
 /// committed, knows some leader, and answers who proposed here.
-final class SimulatedMetadataLog implements MetadataLog {
+public final class SimulatedMetadataLog implements MetadataLog {
     static final int NOBODY = Leader.NONE;
     private static final int POLL_MS = 50;
 
@@ -56,11 +59,11 @@ final class SimulatedMetadataLog implements MetadataLog {
         this.image = image;
     }
 
-    int node() {
+    public int node() {
         return node.id();
     }
 
-    SimulatedProcess process() {
+    public SimulatedProcess process() {
         return process;
     }
 
@@ -112,7 +115,7 @@ final class SimulatedMetadataLog implements MetadataLog {
     }
 
     /// Equal on all nodes that have applied as much.
-    void checkDigest() {
+    public void checkDigest() {
         String own = ImageDigest.of(image.current());
         Oracle.check(
                 own.equals(cluster.quorum().digestAfter(appliedCount)),
@@ -122,7 +125,7 @@ final class SimulatedMetadataLog implements MetadataLog {
                 image.current());
     }
 
-    int appliedCount() {
+    public int appliedCount() {
         return appliedCount;
     }
 

@@ -29,6 +29,10 @@ import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicationMeter;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SimulatedProcess;
+import io.chronik.simulator.environment.VirtualSyncer;
+import io.chronik.simulator.oracle.SimulationFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +49,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /// A machine with one disk, and the process on it when there is one: put together as `Node` does it.
-final class SimulatedNode {
+public final class SimulatedNode {
     private static final Path DATA = Path.of("/data");
     private static final String CLUSTER_ID = "simulated";
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
@@ -79,11 +83,11 @@ final class SimulatedNode {
         return new Uuid(chance.between(1, Long.MAX_VALUE - 1), id);
     }
 
-    int id() {
+    public int id() {
         return id;
     }
 
-    SimulatedDisk disk() {
+    public SimulatedDisk disk() {
         return disk;
     }
 
@@ -91,11 +95,11 @@ final class SimulatedNode {
         return running != null;
     }
 
-    Optional<Running> running() {
+    public Optional<Running> running() {
         return Optional.ofNullable(running);
     }
 
-    Path directory(int partition) {
+    public Path directory(int partition) {
         return SimulatedLogs.directory(DATA, cluster.topics().id(partition));
     }
 
@@ -149,7 +153,7 @@ final class SimulatedNode {
         return clientDropCount;
     }
 
-    boolean hasLostDisk() {
+    public boolean hasLostDisk() {
         return lostDisk;
     }
 
@@ -173,7 +177,7 @@ final class SimulatedNode {
     }
 
     /// One process.
-    final class Running implements PartitionPeers, ControllerSession.Events {
+    public final class Running implements PartitionPeers, ControllerSession.Events {
         private final int incarnation;
         private final SimulatedProcess process;
         private final LoadMonitor load;
@@ -297,7 +301,7 @@ final class SimulatedNode {
             return load.loadAware().factor();
         }
 
-        SimulatedProcess process() {
+        public SimulatedProcess process() {
             return process;
         }
 
@@ -305,11 +309,11 @@ final class SimulatedNode {
             return incarnation;
         }
 
-        SimulatedMetadataLog metadata() {
+        public SimulatedMetadataLog metadata() {
             return metadata;
         }
 
-        ControllerService controller() {
+        public ControllerService controller() {
             return controller;
         }
 
@@ -317,15 +321,15 @@ final class SimulatedNode {
             return peers;
         }
 
-        ClientApis clientApis() {
+        public ClientApis clientApis() {
             return clientApis;
         }
 
-        ClusterImage known() {
+        public ClusterImage known() {
             return image.current();
         }
 
-        Optional<Partition> partition(int index) {
+        public Optional<Partition> partition(int index) {
             return registry.find(cluster.topics().id(index));
         }
 
@@ -345,7 +349,7 @@ final class SimulatedNode {
             }
         }
 
-        Optional<Replica> replica(int index) {
+        public Optional<Replica> replica(int index) {
             return partition(index).map(partition -> new Replica(index, SimulatedNode.this, incarnation, partition));
         }
 

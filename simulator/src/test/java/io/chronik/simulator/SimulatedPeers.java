@@ -4,6 +4,8 @@ import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerNetwork;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

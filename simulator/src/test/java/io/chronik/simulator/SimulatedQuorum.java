@@ -4,6 +4,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.CommandCodec;
 import io.chronik.metadata.ImageDigest;
+import io.chronik.simulator.environment.Chance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// committed stays. Everything else is as bad as Raft may be: commits are late, a leader that can't reach a majority
 /// commits nothing and does not know that it was replaced, what was proposed is lost or committed without its
 /// proposer's knowledge when the leader changes, and each node hears of all that late.
-final class SimulatedQuorum {
+public final class SimulatedQuorum {
     private static final int VOTERS = 3;
     private static final int LOOK_MS = 10;
 
@@ -69,7 +70,7 @@ final class SimulatedQuorum {
     // ---- What is committed ----
 
     /// How many [Entries] there are.
-    int size() {
+    public int size() {
         return log.size();
     }
 
@@ -155,7 +156,7 @@ final class SimulatedQuorum {
 
     // ---- Leaders ----
 
-    Optional<SimulatedMetadataLog> leader() {
+    public Optional<SimulatedMetadataLog> leader() {
         return Optional.ofNullable(leader);
     }
 

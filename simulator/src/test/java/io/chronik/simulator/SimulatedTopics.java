@@ -10,6 +10,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.FeatureUpdates;
 import io.chronik.server.partitions.TopicSettingsSource;
+import io.chronik.simulator.environment.Chance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +25,8 @@ import org.apache.kafka.common.utils.Utils;
 /// The partitions of a simulated cluster by their index: those of topics with one partition, which clients write to;
 /// then, where the cluster has groups, those of `__consumer_offsets`, and where it has transactions, those of
 /// `__transaction_state`. Sizes are a thousandth of what is configured, so that segments roll.
-final class SimulatedTopics implements TopicSettingsSource {
-    static final String SEGMENT_BYTES = "segment.bytes";
+public final class SimulatedTopics implements TopicSettingsSource {
+    public static final String SEGMENT_BYTES = "segment.bytes";
     static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final int SCALE = 1_024;
@@ -115,7 +116,7 @@ final class SimulatedTopics implements TopicSettingsSource {
     }
 
     /// The configured value after so many changes of it.
-    String segmentBytes(int changes) {
+    public String segmentBytes(int changes) {
         return Integer.toString(SCALE * (segmentBytes + 100 * changes));
     }
 
@@ -125,25 +126,25 @@ final class SimulatedTopics implements TopicSettingsSource {
     }
 
     /// Of all partitions.
-    int count() {
+    public int count() {
         return dataCount + offsets.count + state.count;
     }
 
     /// Of those that clients write to, which come first.
-    int dataCount() {
+    public int dataCount() {
         return dataCount;
     }
 
-    int offsetsCount() {
+    public int offsetsCount() {
         return offsets.count;
     }
 
-    int stateCount() {
+    public int stateCount() {
         return state.count;
     }
 
     /// Whether transactions may have an epoch each (KIP-890).
-    boolean raisesEpochs() {
+    public boolean raisesEpochs() {
         return raisesEpochs;
     }
 
@@ -152,20 +153,20 @@ final class SimulatedTopics implements TopicSettingsSource {
     }
 
     /// The partition of `__consumer_offsets` that has `group`.
-    int indexOfGroup(String group) {
+    public int indexOfGroup(String group) {
         return dataCount + Utils.abs(group.hashCode()) % offsets.count;
     }
 
     /// Whether it is one of `__transaction_state`.
-    boolean isState(int index) {
+    public boolean isState(int index) {
         return index >= dataCount + offsets.count;
     }
 
-    boolean isData(int index) {
+    public boolean isData(int index) {
         return index < dataCount;
     }
 
-    String name(int index) {
+    public String name(int index) {
         return ids[index].topic();
     }
 
@@ -175,7 +176,7 @@ final class SimulatedTopics implements TopicSettingsSource {
     }
 
     /// In its topic.
-    int number(int index) {
+    public int number(int index) {
         if (isData(index)) return 0;
         return isState(index) ? index - dataCount - offsets.count : index - dataCount;
     }
@@ -185,22 +186,22 @@ final class SimulatedTopics implements TopicSettingsSource {
         return isState(index) ? state.id : offsets.id;
     }
 
-    TopicIdPartition id(int index) {
+    public TopicIdPartition id(int index) {
         return ids[index];
     }
 
-    int index(TopicIdPartition id) {
+    public int index(TopicIdPartition id) {
         if (id.topicId().equals(offsets.id)) return dataCount + id.partition();
         if (id.topicId().equals(state.id)) return dataCount + offsets.count + id.partition();
         return (int) id.topicId().getLeastSignificantBits();
     }
 
-    PartitionImage partition(ClusterImage image, int index) {
+    public PartitionImage partition(ClusterImage image, int index) {
         TopicImage topic = image.topic(name(index)).orElseThrow();
         return topic.partitions().get(number(index));
     }
 
-    int minInSync(ClusterImage image, int index) {
+    public int minInSync(ClusterImage image, int index) {
         return minInSyncReplicas(image, name(index));
     }
 

@@ -1,10 +1,15 @@
 package io.chronik.simulator;
 
+import io.chronik.simulator.client.GroupClient;
+import io.chronik.simulator.client.SimulatedClient;
+import io.chronik.simulator.client.TransactionalId;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.oracle.Oracle;
 import java.lang.management.ManagementFactory;
 import java.util.function.Predicate;
 
 /// A few seconds of a cluster under one seed: first with faults, then in peace.
-final class Simulation {
+public final class Simulation {
     private static final int FAULTS_MS = 3_000;
     private static final int QUIET_MS = 2_000;
     private static final int REST_MS = 1_200;

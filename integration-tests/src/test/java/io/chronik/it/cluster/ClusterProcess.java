@@ -2,6 +2,8 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.network.ClusterNetwork;
+import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;

@@ -1,5 +1,7 @@
 package io.chronik.it.cluster;
 
+import io.chronik.it.cluster.network.ClusterNetwork;
+import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.TempDirs;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,8 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.load.Pace;
+import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Clients;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,9 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.load.AckClock;
+import io.chronik.it.cluster.network.ClusterNetwork;
+import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.node.Clients;
 import java.util.ArrayList;
 import java.util.List;

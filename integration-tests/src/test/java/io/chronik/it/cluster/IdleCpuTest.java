@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.load.Pace;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Order;

@@ -3,6 +3,7 @@ package io.chronik.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Clients;
 import java.util.List;
 import java.util.Map;

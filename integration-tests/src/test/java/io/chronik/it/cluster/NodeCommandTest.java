@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.chronik.it.cluster;
 
+import io.chronik.it.cluster.load.SteadyLoad;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.wire.RawKafka;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.node.Clients;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.load.AckClock;
+import io.chronik.it.cluster.load.Produced;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

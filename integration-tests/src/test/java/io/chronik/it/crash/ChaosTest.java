@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.MetadataDigests;
-import io.chronik.it.cluster.NetnsNetwork;
+import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.crash.History.CommittedSample;
 import io.chronik.it.crash.History.Seen;
 import io.chronik.it.crash.HistoryChecker.Anomaly;

@@ -7,7 +7,7 @@ import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.cluster.ClusterProcess;
-import io.chronik.it.cluster.NetnsNetwork;
+import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.crash.Nemesis.Kind;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;

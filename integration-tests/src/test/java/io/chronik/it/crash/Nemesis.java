@@ -1,9 +1,9 @@
 package io.chronik.it.crash;
 
-import static io.chronik.it.cluster.ClusterNetwork.CLIENTS;
+import static io.chronik.it.cluster.network.ClusterNetwork.CLIENTS;
 
-import io.chronik.it.cluster.ClusterNetwork.Direction;
 import io.chronik.it.cluster.ClusterProcess;
+import io.chronik.it.cluster.network.ClusterNetwork.Direction;
 import io.chronik.it.crash.ClusterHistory.Fault;
 import java.util.ArrayList;
 import java.util.Collections;

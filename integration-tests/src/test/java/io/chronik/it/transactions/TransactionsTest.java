@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.it.cluster.ClusterProcess;
-import io.chronik.it.cluster.Produced;
+import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.TempDirs;
 import java.time.Duration;

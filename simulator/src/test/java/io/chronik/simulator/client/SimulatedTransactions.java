@@ -1,0 +1,84 @@
+package io.chronik.simulator.client;
+
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.oracle.Batch;
+import io.chronik.simulator.oracle.Oracle;
+import io.chronik.simulator.oracle.SimulationFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/// The transactional producers of a cluster that has `__transaction_state`, and all that they have sent.
+public final class SimulatedTransactions {
+    private final Cluster cluster;
+    private final List<TransactionalId> ids = new ArrayList<>();
+    private final List<SimulatedTransaction> all = new ArrayList<>();
+    private final Map<Place, SimulatedTransaction.Sent> sent = new HashMap<>();
+    private int producers;
+
+    /// Where a batch belongs: no other one may have the same.
+    private record Place(int partition, long producerId, short epoch, int sequence) {}
+
+    public SimulatedTransactions(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    public void add(long seed, Chance chance) {
+        int count = (int) chance.between(1, 3);
+        for (int i = 0; i < count; i++) {
+            ids.add(new TransactionalId(i, cluster, new Chance(seed, "transactional id " + i)));
+        }
+    }
+
+    public List<TransactionalId> ids() {
+        return ids;
+    }
+
+    int newProducer() {
+        return producers++;
+    }
+
+    public int committedCount() {
+        return ids.stream().mapToInt(TransactionalId::committedCount).sum();
+    }
+
+    // ---- What producers do ----
+
+    SimulatedTransaction begin(String id, long producerId, short epoch) {
+        SimulatedTransaction next = new SimulatedTransaction(all.size(), id, producerId, epoch);
+        all.add(next);
+        return next;
+    }
+
+    void onSent(int partition, SimulatedTransaction transaction, MemoryRecords records) {
+        RecordBatch batch = records.batches().iterator().next();
+        Place place = new Place(partition, batch.producerId(), batch.producerEpoch(), batch.baseSequence());
+        SimulatedTransaction.Sent before = sent.put(place, transaction.send(partition, (int) batch.checksum()));
+        Oracle.check(before == null, "a producer sends something else with the numbers of %s", before);
+    }
+
+    /// A producer that begins in `epoch` has its answer.
+    void fenceBefore(long producerId, short epoch) {
+        for (SimulatedTransaction each : all) each.fenceBefore(producerId, epoch);
+    }
+
+    // ---- What partitions have ----
+
+    /// Which batch of which transaction a leader has committed.
+    public SimulatedTransaction.Sent sentAs(int partition, Batch batch) {
+        SimulatedTransaction.Sent known =
+                sent.get(new Place(partition, batch.producerId(), batch.producerEpoch(), batch.sequence()));
+        if (known == null || known.crc() != batch.crc()) {
+            throw new SimulationFailure("T4: nobody has sent " + batch + " to partition " + partition);
+        }
+        return known;
+    }
+
+    public List<SimulatedTransaction> all() {
+        return all;
+    }
+}

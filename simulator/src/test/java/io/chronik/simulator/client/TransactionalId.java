@@ -1,0 +1,150 @@
+package io.chronik.simulator.client;
+
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.oracle.Oracle;
+
+/// An application with a transactional id. It has one producer after the other: a new one when the last was fenced, and
+/// sometimes beside one that lives on and does not know. Its offsets are those of a group of its own, ever larger ones.
+public final class TransactionalId {
+    private final String id;
+    private final Cluster cluster;
+    private final Chance chance;
+    private final CommittedOffset committed;
+    private int pauseMs;
+    private TransactionalProducer latest;
+    private long offset;
+    private int committedCount;
+    private int committedSince;
+    private boolean stopped;
+
+    /// Nobody comes any more.
+    private boolean left;
+
+    TransactionalId(int index, Cluster cluster, Chance chance) {
+        this.id = "transactional-" + index;
+        this.cluster = cluster;
+        this.chance = chance;
+        this.committed = new CommittedOffset("group-of-" + id);
+        this.pauseMs = (int) chance.between(1, 60);
+        this.latest = next();
+    }
+
+    /// A fault of its own now and then.
+    private TransactionalProducer next() {
+        boolean raising = cluster.topics().raisesEpochs() && chance.percent(70);
+        return new TransactionalProducer(
+                cluster.transactions().newProducer(),
+                this,
+                cluster,
+                new Chance(chance.random().nextLong(), id),
+                raising);
+    }
+
+    String id() {
+        return id;
+    }
+
+    public CommittedOffset committed() {
+        return committed;
+    }
+
+    String group() {
+        return committed.group();
+    }
+
+    public boolean hasGroup() {
+        return cluster.topics().offsetsCount() > 0;
+    }
+
+    long nextOffset() {
+        return ++offset;
+    }
+
+    int pauseMs() {
+        return pauseMs;
+    }
+
+    int committedCount() {
+        return committedCount;
+    }
+
+    // ---- Its life ----
+
+    public void start() {
+        latest.start();
+        disturb();
+    }
+
+    /// Another producer takes over; the one before goes on, or is gone with what it has open. After one whose
+    /// transactions end soon by themselves there may be none.
+    private void disturb() {
+        cluster.time().afterMs(chance.between(100, 2_000), () -> {
+            if (cluster.network().isCalm()) return;
+            boolean ends = chance.percent(50);
+            if (ends) latest.end();
+            left = ends && latest.hurries() && latest.hasBegun();
+            if (left) return;
+            begin();
+            disturb();
+        });
+    }
+
+    private void begin() {
+        latest = next();
+        latest.start();
+    }
+
+    /// By an error after which it can't go on.
+    void onEnded(TransactionalProducer producer) {
+        if (producer != latest || left) return;
+        cluster.time().afterMs(chance.between(1, 100), () -> {
+            if (producer == latest && !left) begin();
+        });
+    }
+
+    public void slowDown() {
+        pauseMs = Math.max(pauseMs, 40);
+        committedSince = committedCount;
+    }
+
+    /// In peace.
+    public boolean commits() {
+        return left || committedCount > committedSince;
+    }
+
+    public void checkQuiet() {
+        Oracle.check(commits(), "%s commits nothing although there are no faults any more", latest);
+    }
+
+    /// What it has open it ends.
+    public void stop() {
+        stopped = true;
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    /// Nothing of its last producer is open.
+    public boolean rests() {
+        return left || !latest.isInTransaction();
+    }
+
+    // ---- What it commits ----
+
+    /// Now and then it aborts for reasons of its own.
+    boolean wantsCommit() {
+        return !commits() || chance.percent(70);
+    }
+
+    void onCommitAsked(SimulatedTransaction transaction) {
+        if (transaction.offset() != CommittedOffset.NONE) committed.onAsked(transaction.offset());
+    }
+
+    void onCommitted(SimulatedTransaction transaction) {
+        committedCount++;
+        cluster.digest().add("transaction", transaction.name().hashCode(), committedCount);
+        if (transaction.offset() != CommittedOffset.NONE) committed.onDecided(transaction.offset());
+    }
+}

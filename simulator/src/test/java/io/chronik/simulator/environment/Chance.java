@@ -1,0 +1,35 @@
+package io.chronik.simulator.environment;
+
+import java.util.List;
+import java.util.Random;
+
+/// One stream of dice. Each place that rolls has its own, made from the seed and its name, so that a change in one
+/// place leaves the others' rolls as they were.
+public final class Chance {
+    private final Random random;
+
+    public Chance(long seed, String name) {
+        random = new Random(seed * 0x9E3779B97F4A7C15L ^ name.hashCode() * 0xC2B2AE3D27D4EB4FL);
+    }
+
+    /// Both inclusive.
+    public long between(long low, long high) {
+        return low + random.nextLong(high - low + 1);
+    }
+
+    public int below(int bound) {
+        return random.nextInt(bound);
+    }
+
+    public boolean percent(double percent) {
+        return random.nextDouble() * 100 < percent;
+    }
+
+    public <T> T oneOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    public Random random() {
+        return random;
+    }
+}

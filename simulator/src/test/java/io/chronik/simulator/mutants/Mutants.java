@@ -1,0 +1,225 @@
+package io.chronik.simulator.mutants;
+
+import static io.chronik.simulator.mutants.Mutant.mutant;
+
+import io.chronik.simulator.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// The faults that the simulation has to find; beside those that few seeds find are some that do. To look for seeds:
+/// `Mutants FIRST_SEED COUNT [NAME]`.
+final class Mutants {
+    private Mutants() {}
+
+    static final List<Mutant> ALL =
+            Stream.concat(general().stream(), TransactionMutants.ALL.stream()).toList();
+
+    /// From `first` on, so many seeds, without those that have nothing of what `mutant` is about.
+    static LongStream seeds(Mutant mutant, long first, int count) {
+        LongStream all = LongStream.range(first, first + count);
+        return TransactionMutants.ALL.contains(mutant) ? all.filter(Cluster::hasTransactions) : all;
+    }
+
+    private static List<Mutant> general() {
+        return List.of(
+                mutant("high watermark from the fastest replica", "ReplicaProgress", """
+                    long smallest = Long.MAX_VALUE;
+                            for (int replica : replicas) smallest = Math.min(smallest, durableEnd(replica));""", """
+                    long smallest = 0;
+                            for (int replica : replicas) smallest = Math.max(smallest, durableEnd(replica));"""),
+                mutant(
+                        "diverged followers are not cut",
+                        "Leading",
+                        "if (position.lastFetchedEpoch() >= 0) {",
+                        "if (position.fetchOffset() < 0) {"),
+                mutant(
+                        "a shrunk in-sync set counts before it is committed",
+                        "ReplicaProgress",
+                        "open.add(proposal);",
+                        "isr = proposal.replicas();"),
+                mutant(
+                        "a grown in-sync set does not count until it is committed",
+                        "ReplicaProgress",
+                        "for (IsrProposal proposal : open) reached =",
+                        "for (IsrProposal proposal : List.<IsrProposal>of()) reached ="),
+                mutant(
+                        "the leader counts what it has not synced",
+                        "Leading",
+                        "long durableEnd = replica.log.view().durableEndOffset();",
+                        "long durableEnd = replica.log.view().endOffset();"),
+                mutant(
+                        "a replica joins below the high watermark",
+                        "ReplicaProgress",
+                        "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
+                        "return follower.durableEnd >= 0;"),
+                new Mutant(
+                        "a replica joins below the beginning of the leader's epoch",
+                        "ReplicaProgress",
+                        "return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;",
+                        "return follower.durableEnd >= highWatermark;",
+                        List.of(90L)),
+                mutant("the first fetch does not wait for a sync", "Following", """
+                    void begin() {
+                            syncThenFetch();""", """
+                    void begin() {
+                            fetch(replica.log.view());""", 43L, 61L),
+                mutant("no fetch waits for a sync", "Following", "if (replica.syncTheRest()) return;", ""),
+                mutant(
+                        "a late answer is taken",
+                        "Following",
+                        "return state == State.FETCHING && fetched.fetchId() == askedId;",
+                        "return fetched.fetchId() > 0;",
+                        13L,
+                        14L),
+                mutant(
+                        "committed with too few in sync",
+                        "ReplicaProgress",
+                        "if (!hasEnoughInSync() || isr.isEmpty()) return false;",
+                        "if (isr.isEmpty()) return false;"),
+                mutant(
+                        "a change of settings forgets who is open",
+                        "Partition",
+                        "if (replica.role() instanceof Leading leading) leading.setMinInSync(newMinInSyncReplicas);",
+                        """
+                    if (replica.role() instanceof Leading) {
+                        Leading anew = new Leading(replica, newMinInSyncReplicas, maxLagMs);
+                        replica.become(anew);
+                        anew.advanceSelf();
+                    }""",
+                        50L),
+                mutant(
+                        "a new leader says at once where the log ends",
+                        "Leading",
+                        "return progress.highWatermark() >= electedEnd;",
+                        "return progress.highWatermark() >= 0;",
+                        12L,
+                        13L,
+                        14L),
+                mutant(
+                        "a new leader takes its followers for caught up",
+                        "ReplicaProgress",
+                        "private long durableEnd;",
+                        "private long durableEnd = Long.MAX_VALUE;"),
+                mutant(
+                        "a follower believes its leader's high watermark",
+                        "Following",
+                        "long committed = Math.min(leaderHighWatermark, log.durableEndOffset());",
+                        "long committed = leaderHighWatermark;",
+                        6L,
+                        11L,
+                        14L),
+                mutant(
+                        "a duplicate is acknowledged before its original",
+                        "Leading",
+                        "acknowledge(duplicate.endOffset(), acks, timeoutMs, outcome, reply);",
+                        "reply.on(outcome);"),
+                new Mutant(
+                        "a cut forgets producers",
+                        "ProducerStates",
+                        "if (since) onAppended(buffer, at, nowMs);",
+                        "",
+                        List.of(20L)),
+                new Mutant(
+                        "a cut forgets what was synced of the log",
+                        "SyncProgress",
+                        "endOffset = Math.min(endOffset, newEndOffset);",
+                        "",
+                        List.of()),
+                mutant(
+                        "a new process stands where the one before stood",
+                        "Membership",
+                        "NodeImage.State.FENCED, (elections, nodeId) -> elections.onRegistered(nodeId, heard));",
+                        "NodeImage.State.ACTIVE, (elections, nodeId) -> List.of());"),
+                mutant(
+                        "a proposal on an older basis is committed",
+                        "AlterPartitions",
+                        "if (asked.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
+                        "",
+                        126L),
+                mutant(
+                        "an earlier registration joins",
+                        "AlterPartitions",
+                        "return present && node.orElseThrow().mayJoinIsr();",
+                        "return true;",
+                        170L,
+                        195L),
+                mutant(
+                        "anybody is elected",
+                        "PartitionElections",
+                        "if (eligible.contains(replica) && mayLead(replica)) return replica;",
+                        "if (mayLead(replica)) return replica;"),
+                new Mutant(
+                        "a snapshot forgets settings",
+                        "ImageSnapshot",
+                        "new TreeMap<>(image.configOf(resource(topic))), out);",
+                        "new TreeMap<>(), out);",
+                        List.of()),
+                mutant(
+                        "a large change is applied in part",
+                        "AppliedImage",
+                        "commands.forEach(changes::apply);",
+                        "commands.stream().limit(2).forEach(changes::apply);"),
+                mutant(
+                        "a node follows the metadata from before its registration",
+                        "PartitionRegistry",
+                        "return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();",
+                        "return true;"),
+                mutant(
+                        "replicas that are open miss their new roles",
+                        "PartitionRegistry",
+                        "if (partition != null) roles.tell(partition, state);",
+                        ""),
+                mutant(
+                        "a coordinator serves before its high watermark tells what is committed",
+                        "CoordinatorElections",
+                        "if (!over && !view.servesLatest()) return;",
+                        "",
+                        100L,
+                        103L,
+                        364L),
+                mutant(
+                        "a commit of offsets is acknowledged when it is appended",
+                        "ReplicaCoordinatorLog",
+                        "listener.onHighWatermark(view.highWatermark());",
+                        "listener.onHighWatermark(view.log().endOffset());",
+                        187L,
+                        194L,
+                        235L),
+                mutant(
+                        "a coordinator stays when its node does not lead any more",
+                        "CoordinatorElections",
+                        "coordinator.onResignation(partition.id().partition(), OptionalInt.of(leaderEpoch));",
+                        "",
+                        21L,
+                        30L,
+                        32L));
+    }
+
+    public static void main(String[] args) {
+        long first = Long.parseLong(args[0]);
+        int count = Integer.parseInt(args[1]);
+        for (Mutant mutant : ALL) {
+            if (args.length > 2 && !mutant.name().contains(args[2])) continue;
+            try {
+                MutantCode code = MutantCode.of(mutant);
+                List<Long> found = new ArrayList<>();
+                String what = "";
+                int ran = 0;
+                for (long seed : seeds(mutant, first, count).toArray()) {
+                    if (found.size() == 5) break;
+                    ran++;
+                    Optional<String> failure = code.run(seed);
+                    if (failure.isEmpty()) continue;
+                    found.add(seed);
+                    what = failure.get().lines().findFirst().orElse("");
+                }
+                System.out.printf("%s: %s of %d seeds%n    %s%n", mutant, found, ran, what);
+            } catch (IllegalStateException e) {
+                System.out.println(e.getMessage());
+            }
+        }
+    }
+}

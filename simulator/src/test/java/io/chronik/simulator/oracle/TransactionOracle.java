@@ -1,0 +1,303 @@
+package io.chronik.simulator.oracle;
+
+import io.chronik.log.AbortedTransaction;
+import io.chronik.log.LogView;
+import io.chronik.replication.PartitionView;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Replica;
+import io.chronik.simulator.client.SimulatedTransaction;
+import io.chronik.simulator.environment.Chance;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.transaction.TransactionCoordinatorRecordSerde;
+import org.apache.kafka.coordinator.transaction.generated.TransactionLogKey;
+import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
+
+/// Holds what partitions and readers have of transactions against what producers have sent and been told. It goes by
+/// what leaders have committed, as the [Oracle] tells it.
+///
+/// - T1: all partitions have the same end of a transaction, and it is the one that its producer is told.
+/// - T2: a transaction that is committed is there as a whole, once and in order; one after the other.
+/// - T3: nothing is written by who is fenced once the one that fenced it has its answer.
+/// - T4: what is in a partition was sent there.
+/// - T5: readers of committed records are not let further than the first one that is undecided, and never less far than
+///   before by who serves the latest.
+/// - T6: they are shown exactly what is committed, wherever they begin, by every replica that serves.
+/// - T7: the coordinator has decided an end before a partition has it, knows of each partition that is written to, and
+///   calls a transaction ended when all of them know.
+/// - T8: in peace every transaction ends.
+final class TransactionOracle {
+    private static final byte PREPARE_COMMIT = 2;
+    private static final byte PREPARE_ABORT = 3;
+    private static final TransactionCoordinatorRecordSerde SERDE = new TransactionCoordinatorRecordSerde();
+
+    private static final int READS_AT_END = 5;
+
+    private final Cluster cluster;
+    private final Chance chance;
+    private final Map<Integer, OfPartition> partitions = new TreeMap<>();
+
+    /// By transactional id: the newest that is committed.
+    private final Map<String, TransactionLogValue> states = new TreeMap<>();
+
+    /// By producer id.
+    private final Map<Long, TransactionLogValue> byProducer = new HashMap<>();
+
+    private final Set<Decided> decided = new HashSet<>();
+
+    private record Decided(long producerId, short epoch, boolean commits) {}
+
+    private static final class OfPartition {
+        final TransactionsOfPartition transactions = new TransactionsOfPartition();
+
+        /// Told by who served the latest.
+        long toldEnd;
+
+        int latestEpoch;
+
+        /// By node and process.
+        final Map<String, Seen> replicas = new TreeMap<>();
+    }
+
+    /// A replica when it was last looked at.
+    private static final class Seen {
+        /// How far readers were let.
+        long stableEnd = -1;
+
+        long logEnd = -1;
+
+        /// Up to here its log was there when the process opened or cut it. It then counts a marker that is there,
+        /// committed or not, as Kafka does: what it says is decided.
+        long inheritedEnd;
+
+        void onLog(LogView log) {
+            if (logEnd < 0 || log.endOffset() < logEnd) inheritedEnd = log.endOffset();
+            logEnd = log.endOffset();
+        }
+    }
+
+    TransactionOracle(Cluster cluster, Chance chance) {
+        this.cluster = cluster;
+        this.chance = chance;
+    }
+
+    private OfPartition of(int partition) {
+        return partitions.computeIfAbsent(partition, _ -> new OfPartition());
+    }
+
+    // ---- What leaders have committed ----
+
+    void onCommitted(int index, Batch batch, LogView log) {
+        if (cluster.topics().isState(index)) {
+            for (RecordBatch each : Oracle.records(log, batch).batches()) each.forEach(this::onState);
+            return;
+        }
+        switch (batch.kind()) {
+            case PLAIN -> {}
+            case IN_TRANSACTION -> onWritten(index, batch);
+            case COMMIT, ABORT -> onMarker(index, batch);
+        }
+    }
+
+    private void onWritten(int index, Batch batch) {
+        TransactionLogValue state = byProducer.get(batch.producerId());
+        Oracle.check(
+                state != null && isIn(state, index),
+                "T7: partition %d has %s, and the coordinator does not know: %s",
+                index,
+                batch,
+                state);
+        TransactionsOfPartition known = of(index).transactions;
+        if (!cluster.topics().isData(index)) {
+            var _ = known.add(batch, null);
+            return;
+        }
+        SimulatedTransaction.Sent sent = cluster.transactions().sentAs(index, batch);
+        sent.transaction().checkWrites(batch, index);
+        TransactionsOfPartition.Run run = known.add(batch, sent.transaction());
+        Oracle.check(
+                sent.transaction().equals(run.of) && sent.index() == run.batches.size() - 1,
+                "T2: partition %d has batch %d of %s behind %s",
+                index,
+                sent.index(),
+                sent.transaction(),
+                run);
+    }
+
+    private boolean isIn(TransactionLogValue state, int index) {
+        return state.transactionPartitions() != null
+                && state.transactionPartitions().stream()
+                        .anyMatch(topic -> topic.topic().equals(cluster.topics().name(index))
+                                && topic.partitionIds()
+                                        .contains(cluster.topics().number(index)));
+    }
+
+    private void onMarker(int index, Batch marker) {
+        boolean commits = marker.kind() == Batch.Kind.COMMIT;
+        Oracle.check(
+                decided.contains(new Decided(marker.producerId(), marker.producerEpoch(), commits)),
+                "T7: partition %d has %s, and that is not decided",
+                index,
+                marker);
+        TransactionsOfPartition.Run run = of(index).transactions.end(marker);
+        if (run != null && run.of != null) run.of.onMarker(index, run.batches.size(), commits);
+    }
+
+    private void onState(Record record) {
+        CoordinatorRecord read = SERDE.deserialize(record.key(), record.value());
+        String id = ((TransactionLogKey) read.key()).transactionalId();
+        if (read.value() == null) return;
+        TransactionLogValue state = (TransactionLogValue) read.value().message();
+        TransactionLogValue before = states.put(id, state);
+        byProducer.put(state.producerId(), state);
+        byte status = state.transactionStatus();
+        if (status == PREPARE_COMMIT || status == PREPARE_ABORT) {
+            decided.add(new Decided(state.producerId(), state.producerEpoch(), status == PREPARE_COMMIT));
+        } else if (before != null && isEnding(before)) {
+            partitions.forEach((index, partition) -> Oracle.check(
+                    !partition.transactions.isOpen(before.producerId()),
+                    "T7: %s has ended, and partition %d does not know: %s",
+                    id,
+                    index,
+                    partition.transactions.open()));
+        }
+    }
+
+    private static boolean isEnding(TransactionLogValue state) {
+        return state.transactionStatus() == PREPARE_COMMIT || state.transactionStatus() == PREPARE_ABORT;
+    }
+
+    // ---- What readers are shown ----
+
+    /// After each event; what is below the high watermark of `view` is known.
+    void afterEvent(Replica replica, PartitionView view) {
+        if (cluster.topics().isState(replica.partitionIndex())) return;
+        OfPartition partition = of(replica.partitionIndex());
+        Seen seen =
+                partition.replicas.computeIfAbsent(replica.node().id() + "/" + replica.incarnation(), _ -> new Seen());
+        seen.onLog(view.log());
+        long end = view.lastStableOffset();
+        long before = seen.stableEnd;
+        if (end == before || !serves(replica, view)) return;
+        seen.stableEnd = end;
+        checkStableEnd(replica, partition, seen, view);
+        if (end > before)
+            checkReading(
+                    replica, partition, view.log(), Math.max(before, view.log().startOffset()), end);
+        if (chance.percent(5)) checkReading(replica, partition, view.log(), anyOffset(view.log(), end), end);
+    }
+
+    private static void checkStableEnd(Replica replica, OfPartition partition, Seen seen, PartitionView view) {
+        long end = view.lastStableOffset();
+        LogView log = view.log();
+        long allowed = partition.transactions.stableEnd(log.startOffset(), view.highWatermark(), Set.of());
+        if (end > allowed && view.highWatermark() < seen.inheritedEnd) {
+            Set<Long> endedHere = new HashSet<>();
+            for (Batch batch : Oracle.read(log, view.highWatermark(), Math.min(seen.inheritedEnd, log.endOffset()))) {
+                if (batch.endsTransaction()) endedHere.add(batch.producerId());
+            }
+            allowed = partition.transactions.stableEnd(log.startOffset(), view.highWatermark(), endedHere);
+        }
+        Oracle.check(
+                end <= allowed,
+                "T5: %s lets readers up to %d, where %d is undecided; high watermark %d",
+                replica,
+                end,
+                allowed,
+                view.highWatermark());
+        // A leader that another one has followed does not count.
+        if (!view.servesLatest() || view.leaderEpoch() < partition.latestEpoch) return;
+        Oracle.check(
+                end >= partition.toldEnd, "T5: %s lets readers up to %d after %d", replica, end, partition.toldEnd);
+        // Where a log only begins, nobody is shown anything, and another replica's may begin earlier.
+        if (end > log.startOffset()) partition.toldEnd = end;
+        partition.latestEpoch = view.leaderEpoch();
+    }
+
+    /// As `ReadReplicas` has it.
+    private static boolean serves(Replica replica, PartitionView view) {
+        return view.leading()
+                || (view.role() == PartitionView.Role.FOLLOWING
+                        && view.assignment().isr().contains(replica.node().id()));
+    }
+
+    private long anyOffset(LogView log, long end) {
+        return end <= log.startOffset() ? end : chance.between(log.startOffset(), end - 1);
+    }
+
+    /// By the rule of consumers.
+    private void checkReading(Replica replica, OfPartition partition, LogView log, long from, long to) {
+        if (from >= to) return;
+        PriorityQueue<AbortedTransaction> ahead =
+                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
+        List<AbortedTransaction> told = log.aborted(from, to);
+        ahead.addAll(told);
+        Set<Long> aborted = new HashSet<>();
+        for (Batch batch : Oracle.read(log, from, to)) {
+            while (!ahead.isEmpty() && ahead.peek().firstOffset() < batch.endOffset()) {
+                aborted.add(ahead.remove().producerId());
+            }
+            if (batch.kind() == Batch.Kind.ABORT) aborted.remove(batch.producerId());
+            if (batch.kind() != Batch.Kind.IN_TRANSACTION) continue;
+            boolean shown = !aborted.contains(batch.producerId());
+            Oracle.check(
+                    partition.transactions.allows(batch, shown),
+                    "T6: %s shows %s to who reads from %d to %d: %s; told of aborted ones: %s",
+                    replica,
+                    batch,
+                    from,
+                    to,
+                    shown,
+                    told);
+        }
+    }
+
+    long neededFrom(int index) {
+        return of(index).transactions.stableEnd(0, Long.MAX_VALUE, Set.of());
+    }
+
+    // ---- After quiet ----
+
+    void atEnd() {
+        states.forEach((id, state) -> Oracle.check(
+                state.transactionStatus() == 0 || state.transactionStatus() > PREPARE_ABORT,
+                "T8: the transaction of %s goes on: %s",
+                id,
+                state));
+        partitions.forEach((index, partition) -> {
+            Oracle.check(
+                    partition.transactions.open().isEmpty(),
+                    "T8: partition %d waits for %s",
+                    index,
+                    partition.transactions.open());
+            for (TransactionsOfPartition.Run run : partition.transactions.ended()) {
+                if (run.of != null) run.of.onFound(index);
+            }
+        });
+        cluster.transactions().all().forEach(SimulatedTransaction::checkFound);
+    }
+
+    /// In peace they may read all, and anywhere.
+    void atEnd(Replica replica, PartitionView view) {
+        Oracle.check(
+                view.lastStableOffset() == view.highWatermark(),
+                "T8: %s lets readers up to %d of %d",
+                replica,
+                view.lastStableOffset(),
+                view.highWatermark());
+        if (cluster.topics().isState(replica.partitionIndex())) return;
+        LogView log = view.log();
+        for (int i = 0; i < READS_AT_END; i++) {
+            checkReading(replica, of(replica.partitionIndex()), log, anyOffset(log, log.endOffset()), log.endOffset());
+        }
+    }
+}
