@@ -16,7 +16,7 @@ record Entrance(
         MetadataService metadata,
         PartitionRegistry registry,
         Supplier<Optional<String>> missingController,
-        Membership membership) {
+        NodeMembership membership) {
 
     Optional<String> obstacle() {
         int controller = metadata.controllerId();

@@ -195,8 +195,8 @@ public final class Node implements AutoCloseable {
                 node -> stored.internalAddress(node)
                         .flatMap(address -> quorum.addresses().route(new NodeAddress(node, address))));
 
-        Membership membership =
-                new Membership(ground, quorum, failure -> fail("the controller refuses this node", failure));
+        NodeMembership membership =
+                new NodeMembership(ground, quorum, failure -> fail("the controller refuses this node", failure));
         var channel = new DirectControllerChannel(strands.lane("controller channel"), peers.network(), quorum.log());
         NodeReplicas replicas = NodeReplicas.open(ground, membership::nodeEpoch, channel, parts);
         PartitionRegistry registry = replicas.registry();

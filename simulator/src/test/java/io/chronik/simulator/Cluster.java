@@ -8,9 +8,9 @@ import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.SimulatedGroups;
 import io.chronik.simulator.client.SimulatedTransactions;
 import io.chronik.simulator.client.TransactionalId;
-import io.chronik.simulator.environment.Chance;
 import io.chronik.simulator.environment.EventDigest;
 import io.chronik.simulator.environment.Faults;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.oracle.Oracle;
@@ -46,19 +46,19 @@ public final class Cluster {
     private double runnablePerCpu;
 
     public static boolean hasTransactions(long seed) {
-        return new Chance(seed, "transactions").percent(TRANSACTIONS_PERCENT);
+        return new SeededRandom(seed, "transactions").percent(TRANSACTIONS_PERCENT);
     }
 
     Cluster(long seed) {
-        Chance chance = new Chance(seed, "cluster");
-        this.oracle = new Oracle(this, new Chance(seed, "oracle"));
-        this.faults = Faults.of(new Chance(seed, "faults"));
-        this.network = new SimulatedNetwork(time, new Chance(seed, "network"), faults);
+        SeededRandom chance = new SeededRandom(seed, "cluster");
+        this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
+        this.faults = Faults.of(new SeededRandom(seed, "faults"));
+        this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
         int nodeCount = (int) chance.between(3, 5);
-        Chance ofGroups = new Chance(seed, "groups");
+        SeededRandom ofGroups = new SeededRandom(seed, "groups");
         boolean hasGroups = ofGroups.percent(GROUPS_PERCENT);
         int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
-        Chance ofTransactions = new Chance(seed, "transactions");
+        SeededRandom ofTransactions = new SeededRandom(seed, "transactions");
         int stateCount = ofTransactions.percent(TRANSACTIONS_PERCENT) ? (int) ofTransactions.between(1, 2) : 0;
         if (stateCount > 0 && !hasGroups && ofTransactions.percent(60)) offsetsCount = 1;
         this.topics = new SimulatedTopics(
@@ -67,12 +67,13 @@ public final class Cluster {
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions));
         this.controllerSettings = controllerSettings(faults);
-        this.quorum = new SimulatedQuorum(this, new Chance(seed, "quorum"), topics.bootstrap());
-        for (int id = 1; id <= nodeCount; id++) nodes.add(new SimulatedNode(id, this, new Chance(seed, "node " + id)));
+        this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
+        for (int id = 1; id <= nodeCount; id++)
+            nodes.add(new SimulatedNode(id, this, new SeededRandom(seed, "node " + id)));
         int clientCount = (int) chance.between(1, 3);
         for (int id = 1; id <= clientCount; id++) {
             int partition = chance.below(topics.dataCount());
-            clients.add(new SimulatedClient(id, partition, this, new Chance(seed, "client " + id)));
+            clients.add(new SimulatedClient(id, partition, this, new SeededRandom(seed, "client " + id)));
         }
         this.groups = new SimulatedGroups(this, seed);
         if (hasGroups) groups.addPlain(ofGroups);

@@ -11,7 +11,7 @@ import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.LogEndListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,11 +45,11 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
 
     private final Cluster cluster;
     private final SimulatedProcess process;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Partition partition;
     private List<Waiting> waiting = new ArrayList<>();
 
-    FollowerFetches(Cluster cluster, SimulatedProcess process, Chance chance, Partition partition) {
+    FollowerFetches(Cluster cluster, SimulatedProcess process, SeededRandom chance, Partition partition) {
         this.cluster = cluster;
         this.process = process;
         this.chance = chance;

@@ -4,8 +4,8 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.client.Operator;
 import io.chronik.simulator.client.SimulatedClient;
-import io.chronik.simulator.environment.Chance;
 import io.chronik.simulator.environment.Faults;
+import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,11 +13,11 @@ import java.util.List;
 /// Does to a cluster what [Faults] says, until it is told to stop.
 final class Nemesis {
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Operator operator;
     private boolean over;
 
-    Nemesis(Cluster cluster, Chance chance) {
+    Nemesis(Cluster cluster, SeededRandom chance) {
         this.cluster = cluster;
         this.chance = chance;
         this.operator = new Operator(cluster);
@@ -25,8 +25,8 @@ final class Nemesis {
 
     void start() {
         Faults faults = cluster.faults();
-        every(faults.killMs(), () -> crash(chance.oneOf(cluster.nodes()), false));
-        every(faults.powerCutMs(), () -> crash(chance.oneOf(cluster.nodes()), true));
+        every(faults.killMs(), () -> crash(chance.pick(cluster.nodes()), false));
+        every(faults.powerCutMs(), () -> crash(chance.pick(cluster.nodes()), true));
         every(faults.crashAllMs(), () -> {
             boolean power = chance.percent(50);
             cluster.nodes().forEach(node -> crash(node, power));
@@ -75,7 +75,7 @@ final class Nemesis {
     /// A node that is in no in-sync set comes back with an empty disk. (While it is in one, nobody could tell its loss
     /// from a second fault that leaves it as the last member.)
     private void loseDisk() {
-        SimulatedNode node = chance.oneOf(cluster.nodes());
+        SimulatedNode node = chance.pick(cluster.nodes());
         if (!node.isUp()) return;
         node.powerCut();
         loseDiskWhenOutOfSync(node, 20);
@@ -120,12 +120,12 @@ final class Nemesis {
     }
 
     private void stopCleanly() {
-        SimulatedNode node = chance.oneOf(cluster.nodes());
+        SimulatedNode node = chance.pick(cluster.nodes());
         node.stopCleanly(() -> startLater(node));
     }
 
     private void suspend() {
-        SimulatedNode node = chance.oneOf(cluster.nodes());
+        SimulatedNode node = chance.pick(cluster.nodes());
         node.running().ifPresent(running -> {
             if (!running.process().runs()) return;
             cluster.trace("node %d is stopped", node.id());
@@ -136,8 +136,8 @@ final class Nemesis {
     }
 
     private void cut() {
-        int from = chance.oneOf(cluster.nodes()).id();
-        int to = chance.oneOf(cluster.nodes()).id();
+        int from = chance.pick(cluster.nodes()).id();
+        int to = chance.pick(cluster.nodes()).id();
         if (from == to) return;
         boolean oneWay = chance.percent(40);
         cluster.trace("cut from %d to %d, one way: %s", from, to, oneWay);
@@ -151,7 +151,7 @@ final class Nemesis {
 
     /// Between processes that live: the controller may take one for dead.
     private void loseConnections() {
-        chance.oneOf(cluster.nodes()).running().ifPresent(SimulatedNode.Running::loseConnections);
+        chance.pick(cluster.nodes()).running().ifPresent(SimulatedNode.RunningNode::loseConnections);
     }
 
     /// Another leader although the present one lives.

@@ -4,7 +4,7 @@ import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.peer.PeerConnection.PeerAnswer;
 import io.chronik.server.peer.PeerConnection.Reason;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.oracle.Oracle;
@@ -26,7 +26,7 @@ final class PeerWire {
     private final int from;
     private final int to;
     private final SimulatedProcess client;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final BiConsumer<PeerWire, Reason> onClosed;
     private final SimulatedNetwork.Connection there;
     private final SimulatedNetwork.Connection back;
@@ -39,7 +39,7 @@ final class PeerWire {
             int from,
             int to,
             SimulatedProcess client,
-            Chance chance,
+            SeededRandom chance,
             BiConsumer<PeerWire, Reason> onClosed) {
         this.cluster = cluster;
         this.from = from;
@@ -60,7 +60,7 @@ final class PeerWire {
     }
 
     private void arrive(AbstractRequest request, CompletableFuture<PeerAnswer> answer) {
-        SimulatedNode.Running running = cluster.node(to).running().orElse(null);
+        SimulatedNode.RunningNode running = cluster.node(to).running().orElse(null);
         if (running == null || (server != null && server.process() != running.process())) {
             closeSoon(server == null ? Reason.REFUSED : Reason.CLOSED_BY_PEER);
             return;

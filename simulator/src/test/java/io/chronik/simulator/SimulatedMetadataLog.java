@@ -12,7 +12,7 @@ import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.RaftHost;
 import io.chronik.simulator.SimulatedQuorum.Entries;
 import io.chronik.simulator.SimulatedQuorum.Proposal;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.oracle.Oracle;
 import java.util.ArrayDeque;
@@ -40,7 +40,7 @@ public final class SimulatedMetadataLog implements MetadataLog {
     private final Cluster cluster;
     private final SimulatedNode node;
     private final SimulatedProcess process;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final AppliedImage image;
     private final AppliedIndex applied = new AppliedIndex();
     private final Deque<Proposal> unanswered = new ArrayDeque<>();
@@ -51,7 +51,7 @@ public final class SimulatedMetadataLog implements MetadataLog {
     private int appliedCount;
 
     SimulatedMetadataLog(
-            Cluster cluster, SimulatedNode node, SimulatedProcess process, Chance chance, AppliedImage image) {
+            Cluster cluster, SimulatedNode node, SimulatedProcess process, SeededRandom chance, AppliedImage image) {
         this.cluster = cluster;
         this.node = node;
         this.process = process;
@@ -178,7 +178,7 @@ public final class SimulatedMetadataLog implements MetadataLog {
     private void poll() {
         int asked = leader.known() && chance.percent(80)
                 ? leader.nodeId()
-                : chance.oneOf(cluster.nodes()).id();
+                : chance.pick(cluster.nodes()).id();
         if (asked == node.id()) return;
         cluster.network()
                 .send(

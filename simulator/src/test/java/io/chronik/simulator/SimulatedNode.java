@@ -29,7 +29,7 @@ import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicationMeter;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.environment.VirtualSyncer;
 import io.chronik.simulator.oracle.SimulationFailure;
@@ -61,10 +61,10 @@ public final class SimulatedNode {
 
     private final int id;
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private SimulatedDisk disk = new SimulatedDisk();
     private Uuid directoryId;
-    private @Nullable Running running;
+    private @Nullable RunningNode running;
     private int incarnation;
     private boolean lostDisk;
     private int clientDropCount;
@@ -72,7 +72,7 @@ public final class SimulatedNode {
     /// How much of the metadata its disk has.
     private int storedEntries = 1;
 
-    SimulatedNode(int id, Cluster cluster, Chance chance) {
+    SimulatedNode(int id, Cluster cluster, SeededRandom chance) {
         this.id = id;
         this.cluster = cluster;
         this.chance = chance;
@@ -95,7 +95,7 @@ public final class SimulatedNode {
         return running != null;
     }
 
-    public Optional<Running> running() {
+    public Optional<RunningNode> running() {
         return Optional.ofNullable(running);
     }
 
@@ -119,14 +119,14 @@ public final class SimulatedNode {
         if (running != null) return;
         incarnation++;
         cluster.trace("node %d starts process %d", id, incarnation);
-        Running started = new Running(incarnation);
+        RunningNode started = new RunningNode(incarnation);
         running = started;
         started.begin();
     }
 
     void kill() {
         cluster.trace("node %d is killed", id);
-        Running last = running;
+        RunningNode last = running;
         end();
         if (last != null) last.hangUp();
         disk.kill();
@@ -159,7 +159,7 @@ public final class SimulatedNode {
 
     /// Others lead first, if the controller says so in time; then all logs are closed.
     void stopCleanly(Runnable whenStopped) {
-        Running last = running;
+        RunningNode last = running;
         if (last == null || !last.process.runs()) return;
         cluster.trace("node %d stops", id);
         last.leave(() -> {
@@ -171,13 +171,13 @@ public final class SimulatedNode {
     }
 
     private void end() {
-        Running last = running;
+        RunningNode last = running;
         running = null;
         if (last != null) last.process.end();
     }
 
     /// One process.
-    public final class Running implements PartitionPeers, ControllerSession.Events {
+    public final class RunningNode implements PartitionPeers, ControllerSession.Events {
         private final int incarnation;
         private final SimulatedProcess process;
         private final LoadMonitor load;
@@ -201,7 +201,7 @@ public final class SimulatedNode {
         private boolean entered;
         private boolean leaving;
 
-        Running(int incarnation) {
+        RunningNode(int incarnation) {
             this.incarnation = incarnation;
             this.process = new SimulatedProcess(cluster.time(), chance, () -> cluster.afterEvent(SimulatedNode.this));
             this.load = new LoadMonitor(process.exactLane(), cluster::runnablePerCpu, SESSION_MS);

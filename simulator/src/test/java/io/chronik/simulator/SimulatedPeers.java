@@ -4,7 +4,7 @@ import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerNetwork;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,11 +31,11 @@ final class SimulatedPeers implements PeerNetwork {
     private final Cluster cluster;
     private final int self;
     private final SimulatedProcess process;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Lane heartbeatTimeouts;
     private final Map<Key, Link> links = new TreeMap<>();
 
-    SimulatedPeers(Cluster cluster, int self, SimulatedProcess process, Chance chance, Lane heartbeatTimeouts) {
+    SimulatedPeers(Cluster cluster, int self, SimulatedProcess process, SeededRandom chance, Lane heartbeatTimeouts) {
         this.heartbeatTimeouts = heartbeatTimeouts;
         this.cluster = cluster;
         this.self = self;

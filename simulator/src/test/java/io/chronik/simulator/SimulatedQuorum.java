@@ -4,7 +4,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.CommandCodec;
 import io.chronik.metadata.ImageDigest;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -45,7 +45,7 @@ public final class SimulatedQuorum {
     }
 
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final List<Entries> log = new ArrayList<>();
     private final List<ClusterImage> images = new ArrayList<>();
     private final Map<Integer, String> digests = new HashMap<>();
@@ -57,7 +57,7 @@ public final class SimulatedQuorum {
     private long silentSinceUs = -1;
     private long patienceUs;
 
-    SimulatedQuorum(Cluster cluster, Chance chance, List<Command> bootstrap) {
+    SimulatedQuorum(Cluster cluster, SeededRandom chance, List<Command> bootstrap) {
         this.cluster = cluster;
         this.chance = chance;
         commit(0, bootstrap.stream().map(CommandCodec::encode).toList());
@@ -216,7 +216,7 @@ public final class SimulatedQuorum {
         return cluster.nodes().stream()
                 .filter(node -> isVoter(node.id()))
                 .flatMap(node -> node.running().stream())
-                .mapToInt(SimulatedNode.Running::timeoutFactor)
+                .mapToInt(SimulatedNode.RunningNode::timeoutFactor)
                 .min()
                 .orElse(1);
     }
@@ -234,7 +234,7 @@ public final class SimulatedQuorum {
         pending.clear();
         epoch++;
         SimulatedMetadataLog elected =
-                chance.oneOf(candidates).running().orElseThrow().metadata();
+                chance.pick(candidates).running().orElseThrow().metadata();
         leader = elected;
         cluster.trace("node %d leads the metadata in epoch %d", elected.node(), epoch);
         tellSomeOfTheEpoch(elected.node());

@@ -10,7 +10,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.FeatureUpdates;
 import io.chronik.server.partitions.TopicSettingsSource;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -55,17 +55,17 @@ public final class SimulatedTopics implements TopicSettingsSource {
     private record Setting(String topic, String name) {}
 
     /// The topic of a coordinator: `count` is 0 where there is none. Nothing else depends on its `chance`.
-    record OfCoordinator(String name, Uuid id, int count, Chance chance) {
-        static OfCoordinator offsets(int count, Chance chance) {
+    record OfCoordinator(String name, Uuid id, int count, SeededRandom chance) {
+        static OfCoordinator offsets(int count, SeededRandom chance) {
             return new OfCoordinator(Topic.GROUP_METADATA_TOPIC_NAME, new Uuid(8, 0), count, chance);
         }
 
-        static OfCoordinator transactions(int count, Chance chance) {
+        static OfCoordinator transactions(int count, SeededRandom chance) {
             return new OfCoordinator(Topic.TRANSACTION_STATE_TOPIC_NAME, new Uuid(9, 0), count, chance);
         }
     }
 
-    SimulatedTopics(Chance chance, int nodeCount, OfCoordinator offsets, OfCoordinator state) {
+    SimulatedTopics(SeededRandom chance, int nodeCount, OfCoordinator offsets, OfCoordinator state) {
         this.segmentBytes = (int) chance.between(1_600, 8_000);
         this.dataCount = (int) chance.between(1, 3);
         this.offsets = offsets;
@@ -98,7 +98,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
         bootstrap.add(create(firstIndex, replicas, topic.chance.percent(80) ? 2 : 1));
     }
 
-    private static List<Integer> replicas(Chance chance, int nodeCount, int count) {
+    private static List<Integer> replicas(SeededRandom chance, int nodeCount, int count) {
         List<Integer> replicas = new ArrayList<>();
         int first = chance.below(nodeCount);
         for (int r = 0; r < count; r++) replicas.add(1 + (first + r) % nodeCount);

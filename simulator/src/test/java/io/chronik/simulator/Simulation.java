@@ -3,7 +3,7 @@ package io.chronik.simulator;
 import io.chronik.simulator.client.GroupClient;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.TransactionalId;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Oracle;
 import java.lang.management.ManagementFactory;
 import java.util.function.Predicate;
@@ -39,7 +39,7 @@ public final class Simulation {
     }
 
     private static Result run(Cluster cluster, long seed) {
-        Nemesis nemesis = new Nemesis(cluster, new Chance(seed, "nemesis"));
+        Nemesis nemesis = new Nemesis(cluster, new SeededRandom(seed, "nemesis"));
         cluster.trace("%s", cluster.faults());
         cluster.nodes().forEach(SimulatedNode::start);
         cluster.quorum().begin();

@@ -27,13 +27,13 @@ final class ClientCall implements ClientRequest {
 
     private final AbstractRequest body;
     private final Cluster cluster;
-    private final SimulatedNode.Running node;
+    private final SimulatedNode.RunningNode node;
     private final ServerEnd connection;
     private final Consumer<AbstractResponse> answer;
 
     ClientCall(
             Cluster cluster,
-            SimulatedNode.Running node,
+            SimulatedNode.RunningNode node,
             ApiKeys api,
             short version,
             ApiMessage data,

@@ -52,7 +52,7 @@ final class ClientWire {
         });
     }
 
-    private void arrive(SimulatedNode.Running running, ApiKeys api, short version, ApiMessage data, Waiting one) {
+    private void arrive(SimulatedNode.RunningNode running, ApiKeys api, short version, ApiMessage data, Waiting one) {
         if (!requests.leadsTo(running.process())) return;
         running.process()
                 .run(() -> running.clientApis()

@@ -1,7 +1,7 @@
 package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -27,14 +27,14 @@ final class CoordinatorLink {
             Errors.UNKNOWN_TOPIC_OR_PARTITION);
 
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final int address;
     private final CoordinatorType type;
     private final String key;
     private @Nullable ClientWire wire;
     private boolean over;
 
-    CoordinatorLink(Cluster cluster, Chance chance, int address, CoordinatorType type, String key) {
+    CoordinatorLink(Cluster cluster, SeededRandom chance, int address, CoordinatorType type, String key) {
         this.cluster = cluster;
         this.chance = chance;
         this.address = address;
@@ -84,7 +84,7 @@ final class CoordinatorLink {
     private void find(Runnable then) {
         if (over) return;
         ClientWire any =
-                new ClientWire(cluster, address, chance.oneOf(cluster.nodes()).id());
+                new ClientWire(cluster, address, chance.pick(cluster.nodes()).id());
         FindCoordinatorRequestData request = new FindCoordinatorRequestData().setKeyType(type.id());
         request.coordinatorKeys().add(key);
         any.ask(ApiKeys.FIND_COORDINATOR, ClientCall.FIND_VERSION, request, chance.between(20, 200), response -> {

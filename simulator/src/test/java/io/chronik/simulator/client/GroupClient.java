@@ -2,7 +2,7 @@ package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.SimulatedNode;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.SimulatedProcess;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class GroupClient {
     private final CommittedOffset committed;
     private final boolean commits;
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private int pauseMs;
     private int coordinator = NOBODY;
     private int connectedTo = 1;
@@ -56,7 +56,7 @@ public final class GroupClient {
             CommittedOffset committed,
             boolean commits,
             Cluster cluster,
-            Chance chance) {
+            SeededRandom chance) {
         this.id = id;
         this.groups = groups;
         this.committed = committed;
@@ -121,7 +121,7 @@ public final class GroupClient {
 
     /// Asks any node, which may know less than others. Who only looks sometimes tries a node that nobody has named.
     private void find() {
-        connect(chance.oneOf(cluster.nodes()).id());
+        connect(chance.pick(cluster.nodes()).id());
         if (!commits && chance.percent(50)) {
             coordinator = connectedTo;
             fetch();
@@ -251,7 +251,7 @@ public final class GroupClient {
     }
 
     private void serve(
-            SimulatedNode.Running running,
+            SimulatedNode.RunningNode running,
             Question question,
             int number,
             SimulatedNetwork.Connection back,

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.Cluster;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -41,7 +41,7 @@ final class PartitionWrites {
             Errors.KAFKA_STORAGE_ERROR);
 
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final int address;
     private final int partition;
     private final int version;
@@ -58,7 +58,7 @@ final class PartitionWrites {
     /// `version` is that of Produce. `onFailed` hears of what does not help to send again.
     PartitionWrites(
             Cluster cluster,
-            Chance chance,
+            SeededRandom chance,
             int address,
             int partition,
             int version,
@@ -160,7 +160,7 @@ final class PartitionWrites {
 
     /// From any node, which may know less than the others.
     private void learnLeader() {
-        chance.oneOf(cluster.nodes())
+        chance.pick(cluster.nodes())
                 .running()
                 .ifPresent(running -> running.known()
                         .partition(cluster.topics().id(partition))

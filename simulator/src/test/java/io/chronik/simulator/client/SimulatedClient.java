@@ -7,7 +7,7 @@ import io.chronik.replication.AppendOutcome;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.oracle.Batch;
 import io.chronik.simulator.oracle.CommittedLog;
@@ -37,7 +37,7 @@ public final class SimulatedClient {
     private final int id;
     private final int partition;
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final int window;
     private int pauseMs;
     private final List<Acked> acked = new ArrayList<>();
@@ -53,7 +53,7 @@ public final class SimulatedClient {
     /// Something is to be sent again, and nothing new before.
     private boolean failed;
 
-    public SimulatedClient(int id, int partition, Cluster cluster, Chance chance) {
+    public SimulatedClient(int id, int partition, Cluster cluster, SeededRandom chance) {
         this.id = id;
         this.partition = partition;
         this.cluster = cluster;
@@ -128,7 +128,7 @@ public final class SimulatedClient {
     }
 
     private void receive(
-            SimulatedNode.Running running,
+            SimulatedNode.RunningNode running,
             SimulatedNetwork.Connection over,
             Unanswered next,
             int timeoutMs,
@@ -183,7 +183,7 @@ public final class SimulatedClient {
 
     /// From any node, which may know less than the others.
     private void learnLeader() {
-        SimulatedNode asked = chance.oneOf(cluster.nodes());
+        SimulatedNode asked = chance.pick(cluster.nodes());
         asked.running().ifPresent(running -> {
             running.known()
                     .partition(cluster.topics().id(partition))

@@ -5,7 +5,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.GroupClient.Question;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Oracle;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class SimulatedGroups {
     }
 
     /// Groups whose clients commit.
-    public void addPlain(Chance chance) {
+    public void addPlain(SeededRandom chance) {
         int count = (int) chance.between(1, 3);
         for (int i = 0; i < count; i++) {
             CommittedOffset committed = new CommittedOffset("group-" + i);
@@ -60,7 +60,8 @@ public final class SimulatedGroups {
 
     private void add(CommittedOffset committed, boolean commits) {
         int id = clients.size();
-        clients.add(new GroupClient(id, this, committed, commits, cluster, new Chance(seed, "group client " + id)));
+        clients.add(
+                new GroupClient(id, this, committed, commits, cluster, new SeededRandom(seed, "group client " + id)));
     }
 
     public List<GroupClient> clients() {
@@ -85,7 +86,7 @@ public final class SimulatedGroups {
     // ---- At a node ----
 
     /// In which the node leads the group's partition, as it and all others see it.
-    int epochOf(SimulatedNode.Running running, String group) {
+    int epochOf(SimulatedNode.RunningNode running, String group) {
         int index = cluster.topics().indexOfGroup(group);
         PartitionImage state = cluster.topics().partition(cluster.image(), index);
         return running.partition(index)
@@ -96,7 +97,7 @@ public final class SimulatedGroups {
                 .orElse(DEPOSED);
     }
 
-    void ask(SimulatedNode.Running running, Question question, Consumer<AbstractResponse> answer) {
+    void ask(SimulatedNode.RunningNode running, Question question, Consumer<AbstractResponse> answer) {
         running.clientApis()
                 .serve(new ClientCall(cluster, running, question.api(), question.version(), question.data(), answer));
     }
@@ -132,7 +133,7 @@ public final class SimulatedGroups {
     /// not know yet is asked again.
     private void askAtEnd(SimulatedNode node, CommittedOffset committed) {
         Question question = fetchOf(committed.group(), cluster.topics().name(0), true);
-        SimulatedNode.Running running = node.running().orElseThrow();
+        SimulatedNode.RunningNode running = node.running().orElseThrow();
         int index = cluster.topics().indexOfGroup(committed.group());
         Optional<Integer> knownEpoch =
                 running.partition(index).map(replica -> replica.view().leaderEpoch());

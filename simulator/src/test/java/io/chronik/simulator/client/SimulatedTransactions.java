@@ -1,7 +1,7 @@
 package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Batch;
 import io.chronik.simulator.oracle.Oracle;
 import io.chronik.simulator.oracle.SimulationFailure;
@@ -27,10 +27,10 @@ public final class SimulatedTransactions {
         this.cluster = cluster;
     }
 
-    public void add(long seed, Chance chance) {
+    public void add(long seed, SeededRandom chance) {
         int count = (int) chance.between(1, 3);
         for (int i = 0; i < count; i++) {
-            ids.add(new TransactionalId(i, cluster, new Chance(seed, "transactional id " + i)));
+            ids.add(new TransactionalId(i, cluster, new SeededRandom(seed, "transactional id " + i)));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Oracle;
 
 /// An application with a transactional id. It has one producer after the other: a new one when the last was fenced, and
@@ -9,7 +9,7 @@ import io.chronik.simulator.oracle.Oracle;
 public final class TransactionalId {
     private final String id;
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final CommittedOffset committed;
     private int pauseMs;
     private TransactionalProducer latest;
@@ -21,7 +21,7 @@ public final class TransactionalId {
     /// Nobody comes any more.
     private boolean left;
 
-    TransactionalId(int index, Cluster cluster, Chance chance) {
+    TransactionalId(int index, Cluster cluster, SeededRandom chance) {
         this.id = "transactional-" + index;
         this.cluster = cluster;
         this.chance = chance;
@@ -37,7 +37,7 @@ public final class TransactionalId {
                 cluster.transactions().newProducer(),
                 this,
                 cluster,
-                new Chance(chance.random().nextLong(), id),
+                new SeededRandom(chance.random().nextLong(), id),
                 raising);
     }
 

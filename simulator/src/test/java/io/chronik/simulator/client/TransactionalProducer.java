@@ -1,7 +1,7 @@
 package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +37,7 @@ final class TransactionalProducer {
 
     private final TransactionalId owner;
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final int address;
     private final boolean raising;
 
@@ -61,7 +61,7 @@ final class TransactionalProducer {
 
     private boolean over;
 
-    TransactionalProducer(int number, TransactionalId owner, Cluster cluster, Chance chance, boolean raising) {
+    TransactionalProducer(int number, TransactionalId owner, Cluster cluster, SeededRandom chance, boolean raising) {
         this.owner = owner;
         this.cluster = cluster;
         this.chance = chance;

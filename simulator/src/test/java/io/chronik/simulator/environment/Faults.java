@@ -26,7 +26,7 @@ public record Faults(
         int reassignMs,
         int configureMs,
         int deleteRecordsMs) {
-    public static Faults of(Chance chance) {
+    public static Faults of(SeededRandom chance) {
         return new Faults(
                 chance.percent(50) ? 0 : chance.between(1, 60) / 10.0,
                 chance.percent(40) ? 0 : chance.between(1, 150) / 10.0,
@@ -53,7 +53,7 @@ public record Faults(
                 period(chance, 30, 100, 800));
     }
 
-    private static int period(Chance chance, int percent, int low, int high) {
+    private static int period(SeededRandom chance, int percent, int low, int high) {
         return chance.percent(percent) ? (int) chance.between(low, high) : 0;
     }
 }

@@ -16,14 +16,14 @@ public final class SimulatedNetwork {
     }
 
     private final VirtualTime time;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Faults faults;
     private final TreeSet<Link> cut = new TreeSet<>();
     /// By sender: when the last of what it has sent arrives.
     private final Map<Integer, Long> lastArrivalsUs = new HashMap<>();
     private boolean calm;
 
-    public SimulatedNetwork(VirtualTime time, Chance chance, Faults faults) {
+    public SimulatedNetwork(VirtualTime time, SeededRandom chance, Faults faults) {
         this.time = time;
         this.chance = chance;
         this.faults = faults;

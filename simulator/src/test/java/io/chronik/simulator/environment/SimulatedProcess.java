@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 /// that comes at once.
 public final class SimulatedProcess {
     private final VirtualTime time;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Runnable afterEvent;
     private List<Runnable> waiting = new ArrayList<>();
     private boolean alive = true;
@@ -22,7 +22,7 @@ public final class SimulatedProcess {
     private boolean waits;
 
     /// `afterEvent` runs after each event on a lane of a replica.
-    public SimulatedProcess(VirtualTime time, Chance chance, Runnable afterEvent) {
+    public SimulatedProcess(VirtualTime time, SeededRandom chance, Runnable afterEvent) {
         this.time = time;
         this.chance = chance;
         this.afterEvent = afterEvent;

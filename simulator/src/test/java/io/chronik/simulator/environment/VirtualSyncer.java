@@ -14,13 +14,13 @@ import java.util.Set;
 /// durable at some moment of the round.
 public final class VirtualSyncer implements DiskSyncer {
     private final SimulatedProcess process;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final SimulatedLogs logs;
     private final Faults faults;
     private final Set<Client> waiting = new LinkedHashSet<>();
     private boolean busy;
 
-    public VirtualSyncer(SimulatedProcess process, Chance chance, SimulatedLogs logs, Faults faults) {
+    public VirtualSyncer(SimulatedProcess process, SeededRandom chance, SimulatedLogs logs, Faults faults) {
         this.process = process;
         this.chance = chance;
         this.logs = logs;

@@ -16,7 +16,7 @@ import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedMetadataLog;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.SimulatedClient;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ public final class Oracle {
         }
     }
 
-    public Oracle(Cluster cluster, Chance chance) {
+    public Oracle(Cluster cluster, SeededRandom chance) {
         this.cluster = cluster;
         this.transactions = new TransactionOracle(cluster, chance);
     }

@@ -6,7 +6,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.client.SimulatedTransaction;
-import io.chronik.simulator.environment.Chance;
+import io.chronik.simulator.environment.SeededRandom;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +43,7 @@ final class TransactionOracle {
     private static final int READS_AT_END = 5;
 
     private final Cluster cluster;
-    private final Chance chance;
+    private final SeededRandom chance;
     private final Map<Integer, OfPartition> partitions = new TreeMap<>();
 
     /// By transactional id: the newest that is committed.
@@ -85,7 +85,7 @@ final class TransactionOracle {
         }
     }
 
-    TransactionOracle(Cluster cluster, Chance chance) {
+    TransactionOracle(Cluster cluster, SeededRandom chance) {
         this.cluster = cluster;
         this.chance = chance;
     }

@@ -5,10 +5,10 @@ import java.util.Random;
 
 /// One stream of dice. Each place that rolls has its own, made from the seed and its name, so that a change in one
 /// place leaves the others' rolls as they were.
-public final class Chance {
+public final class SeededRandom {
     private final Random random;
 
-    public Chance(long seed, String name) {
+    public SeededRandom(long seed, String name) {
         random = new Random(seed * 0x9E3779B97F4A7C15L ^ name.hashCode() * 0xC2B2AE3D27D4EB4FL);
     }
 
@@ -25,7 +25,7 @@ public final class Chance {
         return random.nextDouble() * 100 < percent;
     }
 
-    public <T> T oneOf(List<T> choices) {
+    public <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /// This node as one of its cluster, from its registration to its farewell. It serves clients while the controller
 /// counts on it, and sends them away while it may be cut off from the others: they would wait here for nothing.
-final class Membership implements AutoCloseable, ControllerSession.Events {
-    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+final class NodeMembership implements AutoCloseable, ControllerSession.Events {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
     /// For handing over what it leads; then it goes all the same.
     private static final long FAREWELL_MS = 5_000;
 
@@ -34,7 +34,7 @@ final class Membership implements AutoCloseable, ControllerSession.Events {
     private volatile boolean serving;
     private @Nullable Network clients;
 
-    Membership(NodeGround ground, MetadataQuorum quorum, Consumer<Throwable> onFatal) {
+    NodeMembership(NodeGround ground, MetadataQuorum quorum, Consumer<Throwable> onFatal) {
         this.ground = ground;
         this.config = ground.config();
         this.quorum = quorum;

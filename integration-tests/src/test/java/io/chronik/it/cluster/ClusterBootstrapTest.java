@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// How clusters come to be and grow.
 @Tag("cluster")
 @Order(3) // One of the longest.
-class FormingTest {
+class ClusterBootstrapTest {
     /// Three JVMs start at the same time on two cores.
     private static final long START_LIMIT_MS = 20_000;
 
