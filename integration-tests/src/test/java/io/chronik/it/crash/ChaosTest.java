@@ -13,6 +13,7 @@ import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.security.SecurityCommands;
+import io.chronik.it.wire.RawKafka;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +38,7 @@ import org.junit.jupiter.api.Test;
 /// each fault the cluster serves again and everything acknowledged is at its offset; in the end the whole history, the
 /// disks of all replicas, the votes and the metadata are checked.
 ///
-/// Every other seed has the cluster secured: TLS on all connections, and rules that count.
+/// Every other seed has the cluster secured: TLS on all connections, and ACLs enforced.
 ///
 /// `-Dit.chaos.scale=N` (1; 10 nightly) multiplies the number of faults, `-Dit.seed=N` chooses them. A failure names
 /// the seed and keeps the directory.
@@ -109,6 +112,7 @@ class ChaosTest {
                 LockSupport.parkNanos(random.nextLong(500_000_000L));
                 nemesis.make(kind, topic, PARTITIONS);
                 awaitProgress("after fault " + number + ", " + kind);
+                awaitOneLeaderPerPartition(cluster, topic);
                 tail.checkAcknowledged();
                 sampleCommitted(cluster, topic);
                 loads.forEach(load -> assertThat(load.failure()).as(load.name()).isNull());
@@ -141,6 +145,24 @@ class ChaosTest {
                     history.ackedSince(fromNs).forEach(partition -> served[partition] = true);
                     return IntStream.range(0, PARTITIONS).allMatch(partition -> served[partition]);
                 });
+    }
+
+    /// A leader that was replaced while it was paused or partitioned reports its old end offset until it learns of its
+    /// successor, as in Kafka. End offsets are only guaranteed to cover every acknowledged record after that.
+    private static void awaitOneLeaderPerPartition(ClusterProcess cluster, String topic) {
+        RawKafka.Topic byName = new RawKafka.Topic(topic, Uuid.ZERO_UUID);
+        ClusterProcess.await("exactly one node leads each partition").until(() -> {
+            int[] leaders = new int[PARTITIONS];
+            for (int id : cluster.ids()) {
+                try (RawKafka node = cluster.raw(id)) {
+                    for (int partition = 0; partition < PARTITIONS; partition++) {
+                        var response = node.listOffset(byName, partition, RawKafka.ListOffsets.EARLIEST);
+                        if (Errors.forCode(response.errorCode()) == Errors.NONE) leaders[partition]++;
+                    }
+                }
+            }
+            return IntStream.of(leaders).allMatch(count -> count == 1);
+        });
     }
 
     private void sampleCommitted(ClusterProcess cluster, String topic) {
