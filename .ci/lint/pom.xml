@@ -79,19 +79,8 @@
             <phase>compile</phase>
             <goals><goal>compile</goal></goals>
             <configuration>
-              <compileSourceRoots>
-                <root>${project.basedir}/../../base/src/main/java</root>
-                <root>${project.basedir}/../../log/src/main/java</root>
-                <root>${project.basedir}/../../replication/src/main/java</root>
-                <root>${project.basedir}/../../metadata/src/main/java</root>
-                <root>${project.basedir}/../../coordinators/src/main/java</root>
-                <root>${project.basedir}/../../server/src/main/java</root>
-                <root>${project.basedir}/../../admin/src/main/java</root>
-                <root>${project.basedir}/../../console/src/main/java</root>
-                <root>${project.basedir}/../../junit/src/main/java</root>
-                <root>${project.basedir}/../../cli/src/main/java</root>
-                <root>${project.basedir}/../../bench/src/main/java</root>
-              </compileSourceRoots>
+              <compileSourceRoots><root>${project.basedir}/../..</root></compileSourceRoots>
+              <includes><include>*/src/main/java/**/*.java</include></includes>
             </configuration>
           </execution>
           <execution>
@@ -99,19 +88,8 @@
             <phase>test-compile</phase>
             <goals><goal>testCompile</goal></goals>
             <configuration>
-              <compileSourceRoots>
-                <root>${project.basedir}/../../log/src/test/java</root>
-                <root>${project.basedir}/../../replication/src/test/java</root>
-                <root>${project.basedir}/../../metadata/src/test/java</root>
-                <root>${project.basedir}/../../coordinators/src/test/java</root>
-                <root>${project.basedir}/../../server/src/test/java</root>
-                <root>${project.basedir}/../../simulator/src/test/java</root>
-                <root>${project.basedir}/../../admin/src/test/java</root>
-                <root>${project.basedir}/../../console/src/test/java</root>
-                <root>${project.basedir}/../../cli/src/test/java</root>
-                <root>${project.basedir}/../../integration-tests/src/test/java</root>
-                <root>${project.basedir}/../../bench/src/test/java</root>
-              </compileSourceRoots>
+              <compileSourceRoots><root>${project.basedir}/../..</root></compileSourceRoots>
+              <testIncludes><include>*/src/test/java/**/*.java</include></testIncludes>
             </configuration>
           </execution>
         </executions>
