@@ -76,7 +76,7 @@ public final class Offsets {
     }
 
     private Map<TopicPartition, Long> ask(Collection<TopicPartition> partitions, OffsetSpec spec) {
-        Map<TopicPartition, ListOffsetsResultInfo> answers = Answers.await(
+        Map<TopicPartition, ListOffsetsResultInfo> answers = AdminResults.await(
                 admin.listOffsets(request(partitions, spec), options).all());
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         partitions.forEach(partition -> {
@@ -90,7 +90,7 @@ public final class Offsets {
 
     /// The client would wait for a missing topic until its time-out.
     private List<TopicPartition> existing(Collection<TopicPartition> partitions) {
-        var topics = Answers.await(
+        var topics = AdminResults.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         return partitions.stream().filter(p -> topics.contains(p.topic())).toList();
     }
@@ -102,7 +102,7 @@ public final class Offsets {
             try {
                 offsets.put(
                         partition,
-                        Answers.await(answers.partitionResult(partition)).offset());
+                        AdminResults.await(answers.partitionResult(partition)).offset());
             } catch (Failure e) {
                 // Left out: the caller shows the rest.
             }

@@ -56,7 +56,7 @@ public sealed interface StartPoint {
         if (text.matches("[0-9]+")) {
             return parseMs(text);
         }
-        Optional<Duration> ago = text.startsWith("-") ? Span.parse(text.substring(1)) : Optional.empty();
+        Optional<Duration> ago = text.startsWith("-") ? DurationText.parse(text.substring(1)) : Optional.empty();
         if (ago.isPresent()) {
             return now.minus(ago.get()).toEpochMilli();
         }

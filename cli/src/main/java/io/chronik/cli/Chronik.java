@@ -1,6 +1,6 @@
 package io.chronik.cli;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.cluster.ClusterCommand;
 import io.chronik.cli.cluster.HealthCommand;
 import io.chronik.cli.completion.CompletionCommand;
@@ -75,7 +75,7 @@ public final class Chronik implements Callable<Integer> {
         int exitCode = line.setExecutionStrategy(Chronik::run).execute(args);
         out.flush();
         err.flush();
-        if (exitCode != 0 || !QuickStart.endsWithThisThread()) System.exit(exitCode);
+        if (exitCode != 0 || !StartupOptimizations.endsWithThisThread()) System.exit(exitCode);
     }
 
     /// Help is our own text and may be bold on a terminal; all else goes through writers that obey nobody.
@@ -104,13 +104,13 @@ public final class Chronik implements Callable<Integer> {
         List<String> following = one && named.contains(args[0]) ? List.of(args).subList(1, args.length) : List.of();
         commands.forEach((name, maker) -> {
             if (!one || name.equals(named.getFirst())) {
-                line.addSubcommand(name, NounCommand.model(maker.get(), following));
+                line.addSubcommand(name, CommandGroup.model(maker.get(), following));
             }
         });
         Optional.ofNullable(line.getSubcommands().get(HELP))
                 .ifPresent(help -> help.getCommandSpec().usageMessage().hidden(false));
         line.getCommandSpec().version("chronik " + Version.text());
-        ErrorLine errors = new ErrorLine();
+        ErrorReporter errors = new ErrorReporter();
         return line.setExecutionExceptionHandler(errors)
                 .setParameterExceptionHandler(errors)
                 .setAbbreviatedOptionsAllowed(false)
@@ -145,7 +145,7 @@ public final class Chronik implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter err = spec.commandLine().getErr();
-        err.println("chronik: say what to do: " + String.join(", ", NounCommand.commands(spec)));
+        err.println("chronik: say what to do: " + String.join(", ", CommandGroup.commands(spec)));
         err.println();
         err.println("First start a node, then use it from another terminal:");
         err.println("  chronik start");
@@ -167,7 +167,7 @@ public final class Chronik implements Callable<Integer> {
     /// Sets the process up for what `args` ask. A command with `--debug` takes no short cuts, and has a log.
     static void prepare(String[] args) {
         List<String> given = Arrays.asList(args);
-        if (!given.isEmpty() && given.getFirst().equals("start")) QuickStart.ofNode();
-        else if (!given.contains("--debug")) QuickStart.ofCommand();
+        if (!given.isEmpty() && given.getFirst().equals("start")) StartupOptimizations.ofNode();
+        else if (!given.contains("--debug")) StartupOptimizations.ofCommand();
     }
 }

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A program of its own, as [Rehearsal] is, for an archive with the classes of commands alone: the JVM takes in
+/// A program of its own, as [NodeRehearsal] is, for an archive with the classes of commands alone: the JVM takes in
 /// the whole archive when it starts, and a node's is larger by half. The node that they ask is another process.
 final class CommandRehearsal {
     private CommandRehearsal() {}
@@ -14,7 +14,7 @@ final class CommandRehearsal {
     public static void main(String[] args) throws IOException {
         Chronik.prepare(args);
         Path directory = Files.createTempDirectory("chronik-commands");
-        RehearsedCommands commands = new RehearsedCommands(directory);
+        TrainingCommands commands = new TrainingCommands(directory);
         Process node = node();
         try (BufferedReader said = node.inputReader()) {
             commands.run(address(said));
@@ -34,15 +34,15 @@ final class CommandRehearsal {
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Rehearsal.class.getName(),
-                        Rehearsal.SERVE))
+                        NodeRehearsal.class.getName(),
+                        NodeRehearsal.SERVE))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
 
     private static String address(BufferedReader said) throws IOException {
         for (String line; (line = said.readLine()) != null; ) {
-            if (line.startsWith(Rehearsal.SERVING)) return line.substring(Rehearsal.SERVING.length());
+            if (line.startsWith(NodeRehearsal.SERVING)) return line.substring(NodeRehearsal.SERVING.length());
         }
         throw new IOException("the node did not start");
     }

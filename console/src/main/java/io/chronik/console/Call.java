@@ -3,10 +3,10 @@ package io.chronik.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
-import io.chronik.admin.Wire;
+import io.chronik.admin.NodeClient;
 import io.chronik.server.http.Request;
 import java.net.URLDecoder;
 import java.nio.charset.CharacterCodingException;
@@ -74,7 +74,7 @@ record Call(Request request, JsonObject given, Supplier<Clients> clients) {
         return clients.get().admin();
     }
 
-    <T> T onWire(Function<Wire, T> work) {
+    <T> T onWire(Function<NodeClient, T> work) {
         return clients.get().onWire(work);
     }
 
@@ -90,6 +90,6 @@ record Call(Request request, JsonObject given, Supplier<Clients> clients) {
     /// What the visitor may do to the cluster as a whole.
     Set<AclOperation> mayOnCluster() {
         var described = admin().describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true));
-        return requireNonNullElse(Answers.await(described.authorizedOperations()), Set.of());
+        return requireNonNullElse(AdminResults.await(described.authorizedOperations()), Set.of());
     }
 }

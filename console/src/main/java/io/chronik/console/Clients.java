@@ -1,6 +1,6 @@
 package io.chronik.console;
 
-import io.chronik.admin.Wire;
+import io.chronik.admin.NodeClient;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -14,7 +14,7 @@ final class Clients implements AutoCloseable {
 
     private final Map<String, Object> properties;
     private final Admin admin;
-    private final ArrayDeque<Wire> idle = new ArrayDeque<>();
+    private final ArrayDeque<NodeClient> idle = new ArrayDeque<>();
     private boolean isClosed;
 
     Clients(Map<String, Object> properties) {
@@ -26,8 +26,8 @@ final class Clients implements AutoCloseable {
         return admin;
     }
 
-    <T> T onWire(Function<Wire, T> work) {
-        Wire wire = take();
+    <T> T onWire(Function<NodeClient, T> work) {
+        NodeClient wire = take();
         try {
             return work.apply(wire);
         } finally {
@@ -35,11 +35,11 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    private synchronized Wire take() {
-        return idle.isEmpty() ? new Wire(properties) : idle.pop();
+    private synchronized NodeClient take() {
+        return idle.isEmpty() ? new NodeClient(properties) : idle.pop();
     }
 
-    private synchronized void giveBack(Wire wire) {
+    private synchronized void giveBack(NodeClient wire) {
         if (isClosed || idle.size() == MAX_IDLE_WIRES) wire.close();
         else idle.push(wire);
     }

@@ -1,18 +1,18 @@
 package io.chronik.console;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.cluster.Draining;
-import io.chronik.admin.cluster.Emptying;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.DrainSetting;
 import io.chronik.admin.cluster.Health;
-import io.chronik.admin.cluster.Members;
 import io.chronik.admin.cluster.MemoryWarnings;
 import io.chronik.admin.cluster.MovePlan;
+import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.admin.cluster.NodeStatus;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.Quorum;
+import io.chronik.admin.cluster.StatsSample;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.admin.cluster.Vitals;
 import io.chronik.server.Inside;
 import io.chronik.server.config.HostPort;
 import java.util.Collection;
@@ -35,7 +35,7 @@ record ClusterRoutes(Inside inside) {
             int nodes,
             int topics,
             int partitions,
-            @Nullable List<Vitals> history) {}
+            @Nullable List<StatsSample> history) {}
 
     private record Row(
             int id,
@@ -47,7 +47,7 @@ record ClusterRoutes(Inside inside) {
             int leaders,
             String quorum,
             List<String> againstStopping,
-            @Nullable Vitals vitals) {}
+            @Nullable StatsSample vitals) {}
 
     List<Route> routes() {
         return List.of(
@@ -61,11 +61,11 @@ record ClusterRoutes(Inside inside) {
         // What a node knows that is cut off from the others is old.
         Optional<String> obstacle = inside.obstacle().get();
         if (obstacle.isPresent()) return new NotReady(inside.config().nodeId(), obstacle.get()).overview();
-        Members members = Members.of(call.admin());
+        ClusterNodes members = ClusterNodes.of(call.admin());
         PartitionHealth partitions = PartitionHealth.of(call.admin());
         var allowed = call.mayOnCluster();
         boolean may = allowed.contains(AclOperation.DESCRIBE);
-        Map<Integer, List<Vitals>> vitals = may ? vitals(call, members) : Map.of();
+        Map<Integer, List<StatsSample>> vitals = may ? vitals(call, members) : Map.of();
         Map<Integer, Double> diskFree = new TreeMap<>();
         vitals.forEach((node, steps) -> diskFree.put(node, steps.getLast().diskFreeShare()));
         List<String> limits =
@@ -75,15 +75,15 @@ record ClusterRoutes(Inside inside) {
                 members.nodes().size(),
                 partitions.topics(),
                 partitions.partitions(),
-                may ? Vitals.ofCluster(vitals.values()) : null);
+                may ? StatsSample.ofCluster(vitals.values()) : null);
     }
 
     /// Of the nodes that have some, and answer.
-    private static Map<Integer, List<Vitals>> vitals(Call call, Members members) {
-        Map<Integer, List<Vitals>> all = new HashMap<>();
+    private static Map<Integer, List<StatsSample>> vitals(Call call, ClusterNodes members) {
+        Map<Integer, List<StatsSample>> all = new HashMap<>();
         for (Node node : members.active()) {
             try {
-                all.put(node.id(), call.onWire(wire -> Vitals.of(wire, node)));
+                all.put(node.id(), call.onWire(wire -> StatsSample.of(wire, node)));
             } catch (Failure gone) {
                 // It is fenced in a moment, and then the page says so.
             }
@@ -95,10 +95,10 @@ record ClusterRoutes(Inside inside) {
     private Object nodes(Call call) {
         Admin admin = call.admin();
         Optional<Quorum> quorum = Quorum.of(admin);
-        Members members = Members.of(admin);
+        ClusterNodes members = ClusterNodes.of(admin);
         Collection<TopicDescription> topics = Topics.all(admin);
         StopCheck stop = StopCheck.of(admin, members, topics, quorum);
-        Map<Integer, List<Vitals>> vitals = vitals(call, members);
+        Map<Integer, List<StatsSample>> vitals = vitals(call, members);
         List<Row> rows = NodeStatus.all(admin, members, topics, quorum).stream()
                 .map(node -> new Row(
                         node.id(),
@@ -109,7 +109,7 @@ record ClusterRoutes(Inside inside) {
                         node.inSync(),
                         node.leaders(),
                         node.quorum(),
-                        stop.against(node.id()),
+                        stop.reasonsNotToStop(node.id()),
                         vitals.containsKey(node.id()) ? vitals.get(node.id()).getLast() : null))
                 .toList();
         return Map.of("nodes", rows, "may", call.mayOnCluster());
@@ -126,21 +126,21 @@ record ClusterRoutes(Inside inside) {
     }
 
     private static Object drain(Call call) {
-        Members members = Members.of(call.admin());
+        ClusterNodes members = ClusterNodes.of(call.admin());
         Node node = named(call, members);
-        Emptying emptying = new Emptying(call.admin(), node.id());
+        NodeDrainer emptying = new NodeDrainer(call.admin(), node.id());
         MovePlan plan = emptying.plan(members);
         emptying.start(plan, !node.isFenced(), false);
         return Map.of("moving", plan.moves().size(), "staying", plan.shrinkingTopics());
     }
 
     private static Object endDrain(Call call) {
-        Draining.cancel(call.admin(), named(call, Members.of(call.admin())));
+        DrainSetting.cancel(call.admin(), named(call, ClusterNodes.of(call.admin())));
         return Map.of();
     }
 
-    private static Node named(Call call, Members members) {
-        return Emptying.registered(
+    private static Node named(Call call, ClusterNodes members) {
+        return NodeDrainer.registered(
                 members,
                 call.given().number("node", 0, Integer.MAX_VALUE).orElseThrow().intValue());
     }

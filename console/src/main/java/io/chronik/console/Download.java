@@ -1,7 +1,7 @@
 package io.chronik.console;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.record.Found;
+import io.chronik.admin.record.FoundRecord;
 import io.chronik.server.http.AdminHttp.Body;
 import io.chronik.server.http.AdminHttp.Content;
 import java.io.IOException;
@@ -77,7 +77,7 @@ final class Download implements Body {
 
     /// Returns an upper estimate of the size of the record.
     private long copy(Spot spot, Scans.Scan scan, OutputStream out) throws IOException {
-        Found found = call.onWire(wire -> logs.whole(wire, spot, scan)).orElse(null);
+        FoundRecord found = call.onWire(wire -> logs.whole(wire, spot, scan)).orElse(null);
         if (found == null && format == Export.SINGLE)
             throw new Refusal(
                     404, "there is no record at this offset: it is deleted, yet to come, or the end of a transaction");

@@ -3,7 +3,7 @@ package io.chronik.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Json;
-import io.chronik.admin.record.Found;
+import io.chronik.admin.record.FoundRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -43,18 +43,18 @@ enum Export {
             out.write("\ufeffpartition,offset,time,key,keyEncoding,value,valueEncoding,headers\r\n".getBytes(UTF_8));
     }
 
-    void write(String topic, Found record, OutputStream out) throws IOException {
+    void write(String topic, FoundRecord record, OutputStream out) throws IOException {
         if (this == CSV) out.write(row(record).getBytes(UTF_8));
         else Json.send(this == SINGLE ? record : consumed(topic, record), out);
         out.write('\n');
     }
 
-    private static String row(Found record) {
+    private static String row(FoundRecord record) {
         return record.partition() + "," + record.offset() + "," + Instant.ofEpochMilli(record.timestamp()) + ","
                 + cells(record.key()) + "," + cells(record.value()) + "," + cell(Json.line(headers(record))) + "\r";
     }
 
-    private static String cells(Found.@Nullable Payload payload) {
+    private static String cells(FoundRecord.@Nullable Payload payload) {
         return payload == null
                 ? ",null"
                 : cell(written(payload)) + (payload.text().isPresent() ? ",text" : ",base64");
@@ -65,7 +65,7 @@ enum Export {
         return "\"" + (FORMULA.matcher(text).lookingAt() ? "'" : "") + inner.replace("\"", "\"\"") + "\"";
     }
 
-    private static Map<String, @Nullable Object> consumed(String topic, Found record) {
+    private static Map<String, @Nullable Object> consumed(String topic, FoundRecord record) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("topic", topic);
         fields.put("partition", record.partition());
@@ -78,9 +78,9 @@ enum Export {
         return fields;
     }
 
-    private static List<Object> headers(Found record) {
+    private static List<Object> headers(FoundRecord record) {
         List<Object> headers = new ArrayList<>();
-        for (Found.Header header : record.headers()) {
+        for (FoundRecord.Header header : record.headers()) {
             Map<String, @Nullable Object> fields = new LinkedHashMap<>(Map.of("key", header.key()));
             put(fields, "value", header.value());
             headers.add(fields);
@@ -88,12 +88,12 @@ enum Export {
         return headers;
     }
 
-    private static void put(Map<String, @Nullable Object> fields, String name, Found.@Nullable Payload payload) {
+    private static void put(Map<String, @Nullable Object> fields, String name, FoundRecord.@Nullable Payload payload) {
         fields.put(name, payload == null ? null : written(payload));
         if (payload != null && payload.text().isEmpty()) fields.put(name + "Encoding", "base64");
     }
 
-    private static String written(Found.Payload payload) {
+    private static String written(FoundRecord.Payload payload) {
         return payload.text().or(payload::base64).orElseThrow();
     }
 }

@@ -1,8 +1,8 @@
 package io.chronik.console;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.admin.NotFound;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupReader;
@@ -36,7 +36,7 @@ final class GroupRoutes {
     private static Object list(Call call) {
         Admin admin = call.admin();
         Listing listing = Listing.of(
-                Answers.await(admin.listGroups(ListGroupsOptions.forConsumerGroups())
+                AdminResults.await(admin.listGroups(ListGroupsOptions.forConsumerGroups())
                                 .all())
                         .stream()
                         .map(GroupListing::groupId),
@@ -45,10 +45,10 @@ final class GroupRoutes {
         List<ConsumerGroupDescription> groups = new ArrayList<>();
         for (String name : listing.names()) {
             try {
-                groups.add(Answers.await(Answers.about(name, answers)));
+                groups.add(AdminResults.await(AdminResults.about(name, answers)));
             } catch (Failure e) {
                 // One that is gone meanwhile, or of which the visitor may know only the name, is left out.
-                if (!Absent.isRefusal(e.getCause())) throw e;
+                if (!NotFound.isErrorResponse(e.getCause())) throw e;
             }
         }
         return Map.of("total", listing.total(), "groups", details(call, groups));
@@ -74,7 +74,7 @@ final class GroupRoutes {
     }
 
     private static Object delete(Call call) {
-        Answers.await(call.admin()
+        AdminResults.await(call.admin()
                 .deleteConsumerGroups(List.of(call.given().text("group")))
                 .all());
         return Map.of();

@@ -2,17 +2,17 @@ package io.chronik.console;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
+import io.chronik.admin.NodeClient;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.StartPoint;
-import io.chronik.admin.Wire;
 import io.chronik.admin.record.Filter;
 import io.chronik.admin.record.FilterHint;
-import io.chronik.admin.record.Found;
-import io.chronik.admin.record.Log;
+import io.chronik.admin.record.FoundRecord;
 import io.chronik.admin.record.NewRecord;
+import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.record.Search;
 import io.chronik.server.http.AdminHttp.Content;
 import java.nio.ByteBuffer;
@@ -40,7 +40,7 @@ record RecordRoutes(Scans scans, Spools spools) {
 
     /// `start` and `cursor` are where this page and the next begin. `stopped` is `limit`, `end` or `budget`.
     private record Page(
-            List<Found> records,
+            List<FoundRecord> records,
             String start,
             String cursor,
             String stopped,
@@ -67,7 +67,7 @@ record RecordRoutes(Scans scans, Spools spools) {
         boolean backwards = given.has("direction")
                 ? given.oneOf("direction", "older", "newer").equals("older")
                 : from.equals("newest");
-        Search.Terms terms = new Search.Terms(
+        Search.Query terms = new Search.Query(
                 Filter.parse(given.find("filter").orElse("")),
                 backwards,
                 given.number("limit", 1, MOST_RECORDS).orElse(50L).intValue(),
@@ -111,13 +111,17 @@ record RecordRoutes(Scans scans, Spools spools) {
         }
     }
 
-    private static List<Search.Stretch> stretches(
-            TopicLogs logs, Wire wire, Map<Integer, Long> start, Map<TopicPartition, Long> bounds, boolean backwards) {
-        List<Search.Stretch> stretches = new ArrayList<>();
+    private static List<Search.OffsetRange> stretches(
+            TopicLogs logs,
+            NodeClient wire,
+            Map<Integer, Long> start,
+            Map<TopicPartition, Long> bounds,
+            boolean backwards) {
+        List<Search.OffsetRange> stretches = new ArrayList<>();
         bounds.forEach((partition, bound) -> {
-            long at = Answers.about(partition.partition(), start);
-            Log log = logs.leader(wire, partition).log(partition);
-            stretches.add(backwards ? new Search.Stretch(log, bound, at) : new Search.Stretch(log, at, bound));
+            long at = AdminResults.about(partition.partition(), start);
+            PartitionSource log = logs.leader(wire, partition).log(partition);
+            stretches.add(backwards ? new Search.OffsetRange(log, bound, at) : new Search.OffsetRange(log, at, bound));
         });
         return stretches;
     }

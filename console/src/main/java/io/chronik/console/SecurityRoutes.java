@@ -1,10 +1,10 @@
 package io.chronik.console;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
-import io.chronik.admin.security.Listed;
-import io.chronik.admin.security.Users;
+import io.chronik.admin.security.ListedAcl;
+import io.chronik.admin.security.UserAdmin;
 import io.chronik.metadata.security.AclHost;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +37,7 @@ final class SecurityRoutes {
     }
 
     private static Object list(Call call) {
-        List<User> users = Users.all(call.admin()).stream()
+        List<User> users = UserAdmin.all(call.admin()).stream()
                 .map(user -> new User(
                         user.name(),
                         user.credentialInfos().stream()
@@ -45,9 +45,9 @@ final class SecurityRoutes {
                                 .toList()))
                 .sorted(Comparator.comparing(User::user))
                 .toList();
-        List<Listed> acls = Listed.sorted(Listed.acls(call.admin()));
+        List<ListedAcl> acls = ListedAcl.sorted(ListedAcl.acls(call.admin()));
         List<UnmatchedHost> unmatched = acls.stream()
-                .map(Listed::host)
+                .map(ListedAcl::host)
                 .distinct()
                 .flatMap(host -> AclHost.whyNeverMatches(host).map(why -> new UnmatchedHost(host, why)).stream())
                 .toList();
@@ -58,7 +58,7 @@ final class SecurityRoutes {
         Entry.requirePrivate(call.request());
         String password = call.given().text("password");
         if (password.isEmpty()) throw new Failure("the password is empty");
-        Users.replace(
+        UserAdmin.replace(
                 call.admin(),
                 call.given().text("user"),
                 List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512),
@@ -68,9 +68,9 @@ final class SecurityRoutes {
 
     private static Object deleteUser(Call call) {
         String user = call.given().text("user");
-        List<ScramMechanism> known = Users.mechanisms(call.admin(), user);
+        List<ScramMechanism> known = UserAdmin.mechanisms(call.admin(), user);
         if (known.isEmpty()) throw new Refusal(404, "there is no user " + user);
-        known.forEach(mechanism -> Answers.await(Users.delete(call.admin(), user, mechanism)));
+        known.forEach(mechanism -> AdminResults.await(UserAdmin.delete(call.admin(), user, mechanism)));
         return Map.of();
     }
 
@@ -78,7 +78,7 @@ final class SecurityRoutes {
         String host = host(call.given());
         if (AclHost.rejection(host).isPresent())
             throw new Failure("host: " + AclHost.whyNeverMatches(host).orElse(host));
-        Answers.await(call.admin()
+        AdminResults.await(call.admin()
                 .createAcls(List.of(rule(call.given(), AclHost.canonical(host))))
                 .all());
         return Map.of();
@@ -93,7 +93,7 @@ final class SecurityRoutes {
     }
 
     private static boolean remove(Call call, String host) {
-        return !Answers.await(call.admin()
+        return !AdminResults.await(call.admin()
                         .deleteAcls(List.of(rule(call.given(), host).toFilter()))
                         .all())
                 .isEmpty();

@@ -1,10 +1,10 @@
 package io.chronik.console;
 
-import io.chronik.admin.Answers;
-import io.chronik.admin.Wire;
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.NodeClient;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.admin.record.Found;
-import io.chronik.admin.record.Leader;
+import io.chronik.admin.record.FoundRecord;
+import io.chronik.admin.record.LeaderClient;
 import io.chronik.admin.record.Search;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +45,12 @@ record TopicLogs(TopicDescription topic, Map<TopicPartition, Node> leaders, Isol
                 .toList();
     }
 
-    Leader leader(Wire wire, TopicPartition partition) {
-        return new Leader(wire, Answers.about(partition, leaders), isolation);
+    LeaderClient leader(NodeClient wire, TopicPartition partition) {
+        return new LeaderClient(wire, AdminResults.about(partition, leaders), isolation);
     }
 
     /// Empty when it is deleted, compacted away or no record.
-    Optional<Found> whole(Wire wire, Spot spot, Search.Budget budget) {
+    Optional<FoundRecord> whole(NodeClient wire, Spot spot, Search.Budget budget) {
         TopicPartition partition = partition(spot.partition());
         return Search.first(leader(wire, partition).log(partition), spot.offset(), Integer.MAX_VALUE, budget)
                 .filter(found -> found.offset() == spot.offset());

@@ -1,6 +1,6 @@
 package io.chronik.console;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.PartitionHealth;
@@ -51,14 +51,15 @@ final class TopicRoutes {
 
     static TopicDescription named(Call call) {
         String name = call.given().text("topic");
-        return Answers.about(name, Topics.named(call.admin(), List.of(name)));
+        return AdminResults.about(name, Topics.named(call.admin(), List.of(name)));
     }
 
     private static Object list(Call call) {
         Admin admin = call.admin();
         var options = new ListTopicsOptions()
                 .listInternal(call.given().oneOf("internal", "false", "true").equals("true"));
-        Listing listing = Listing.of(Answers.await(admin.listTopics(options).names()).stream(), call.given());
+        Listing listing =
+                Listing.of(AdminResults.await(admin.listTopics(options).names()).stream(), call.given());
         List<TopicDescription> topics = Topics.existing(admin, listing.names());
         Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, Long> starts =
@@ -66,7 +67,7 @@ final class TopicRoutes {
         Map<String, Long> records = new HashMap<>();
         offsets.endsOfExisting(starts.keySet())
                 .forEach((partition, end) ->
-                        records.merge(partition.topic(), end - Answers.about(partition, starts), Long::sum));
+                        records.merge(partition.topic(), end - AdminResults.about(partition, starts), Long::sum));
         List<Row> rows = topics.stream()
                 .map(topic -> row(topic, records.getOrDefault(topic.name(), 0L)))
                 .sorted(Comparator.comparing(Row::name))
@@ -98,7 +99,7 @@ final class TopicRoutes {
     }
 
     private static Object create(Call call) {
-        Answers.await(call.admin()
+        AdminResults.await(call.admin()
                 .createTopics(List.of(Topics.described(call.given())))
                 .all());
         return Map.of();
@@ -116,17 +117,18 @@ final class TopicRoutes {
                         value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
         if (changes.isEmpty() && partitions.isEmpty()) throw new Failure("say what to change: configs or partitions");
         if (!changes.isEmpty())
-            Answers.await(call.admin()
+            AdminResults.await(call.admin()
                     .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes))
                     .all());
-        partitions.ifPresent(count -> Answers.await(call.admin()
+        partitions.ifPresent(count -> AdminResults.await(call.admin()
                 .createPartitions(Map.of(topic, NewPartitions.increaseTo(count.intValue())))
                 .all()));
         return Map.of();
     }
 
     private static Object delete(Call call) {
-        Answers.await(call.admin().deleteTopics(List.of(named(call).name())).all());
+        AdminResults.await(
+                call.admin().deleteTopics(List.of(named(call).name())).all());
         return Map.of();
     }
 }

@@ -1,10 +1,10 @@
 package io.chronik.console;
 
-import io.chronik.admin.Answers;
-import io.chronik.admin.transaction.Aborting;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.transaction.ListedTransaction;
-import io.chronik.admin.transaction.Place;
-import io.chronik.admin.transaction.State;
+import io.chronik.admin.transaction.TransactionAborter;
+import io.chronik.admin.transaction.TransactionStart;
+import io.chronik.admin.transaction.TransactionStatus;
 import java.util.List;
 import java.util.Map;
 
@@ -31,16 +31,16 @@ final class TransactionRoutes {
     }
 
     private static Object abort(Call call) {
-        Aborting aborting = new Aborting(call.admin(), TIMEOUT_MS, false);
+        TransactionAborter aborting = new TransactionAborter(call.admin(), TIMEOUT_MS, false);
         if (call.given().has("hanging")) {
-            Place place = Call.parsed(call.given().text("hanging"), Place::parse);
+            TransactionStart place = Call.parsed(call.given().text("hanging"), TransactionStart::parse);
             aborting.checkPartitions(List.of(place));
-            Answers.await(aborting.hanging(place));
+            AdminResults.await(aborting.hanging(place));
         } else {
             String id = call.given().text("transactionalId");
-            var transaction =
-                    Answers.await(call.admin().describeTransactions(List.of(id)).description(id));
-            Answers.await(aborting.byId(id, State.of(transaction.state())));
+            var transaction = AdminResults.await(
+                    call.admin().describeTransactions(List.of(id)).description(id));
+            AdminResults.await(aborting.byId(id, TransactionStatus.of(transaction.state())));
         }
         return Map.of();
     }

@@ -1,6 +1,6 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,9 +16,10 @@ public final class BrokerSettings {
     /// What counts on `node`, which must be alive; without those that have no value.
     public static Map<String, String> of(Admin admin, int node) {
         ConfigResource resource = resource(Integer.toString(node));
-        return Answers.about(
+        return AdminResults.about(
                         resource,
-                        Answers.await(admin.describeConfigs(List.of(resource)).all()))
+                        AdminResults.await(
+                                admin.describeConfigs(List.of(resource)).all()))
                 .entries()
                 .stream()
                 .filter(entry -> entry.value() != null)
@@ -36,7 +37,7 @@ public final class BrokerSettings {
 
     private static void set(Admin admin, ConfigResource resource, String name, String value) {
         AlterConfigOp change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-        Answers.await(
+        AdminResults.await(
                 admin.incrementalAlterConfigs(Map.of(resource, List.of(change))).all());
     }
 

@@ -18,12 +18,12 @@ public record Health(
         List<String> underMinInSync,
         List<String> underReplicated) {
 
-    public static Health of(Members members, PartitionHealth partitions) {
+    public static Health of(ClusterNodes members, PartitionHealth partitions) {
         return of(members, partitions, List.of());
     }
 
     /// `limits`: the [MemoryWarnings].
-    public static Health of(Members members, PartitionHealth partitions, List<String> limits) {
+    public static Health of(ClusterNodes members, PartitionHealth partitions, List<String> limits) {
         List<String> problems = problems(members, partitions);
         List<String> warnings = warnings(members, partitions);
         warnings.addAll(limits);
@@ -41,7 +41,7 @@ public record Health(
                 partitions.underReplicated());
     }
 
-    public static List<String> problems(Members members, PartitionHealth partitions) {
+    public static List<String> problems(ClusterNodes members, PartitionHealth partitions) {
         List<String> problems = new ArrayList<>();
         if (members.active().isEmpty()) {
             problems.add("no node is registered and alive");
@@ -57,7 +57,7 @@ public record Health(
         return problems;
     }
 
-    private static List<String> warnings(Members members, PartitionHealth partitions) {
+    private static List<String> warnings(ClusterNodes members, PartitionHealth partitions) {
         List<String> warnings = new ArrayList<>();
         members.nodes().stream()
                 .filter(Node::isFenced)

@@ -2,7 +2,7 @@ package io.chronik.admin.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,7 +21,7 @@ public final class MemoryWarnings {
     private MemoryWarnings() {}
 
     /// Each once. A node adds none when it is not Chronik, does not answer in time, or denies DESCRIBE_CONFIGS.
-    public static List<String> of(Admin admin, Members members) {
+    public static List<String> of(Admin admin, ClusterNodes members) {
         List<ConfigResource> nodes = members.active().stream()
                 .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
                 .toList();
@@ -35,7 +35,7 @@ public final class MemoryWarnings {
 
     private static Stream<String> warnings(KafkaFuture<Config> config) {
         try {
-            ConfigEntry entry = Answers.await(config).get(SETTING);
+            ConfigEntry entry = AdminResults.await(config).get(SETTING);
             return entry == null || entry.value() == null
                     ? Stream.empty()
                     : entry.value().lines();

@@ -76,7 +76,7 @@ public record MovePlan(
 
     /// Topics that would have fewer replicas in sync than acks=all needs, or none at all, without the node. One with
     /// fewer replicas left than it wants in sync has to be content with those, as the cluster sees it too.
-    public List<String> refused(ToIntFunction<String> minInSync) {
+    public List<String> topicsBelowMinIsr(ToIntFunction<String> minInSync) {
         return shrinks.entrySet().stream()
                 .filter(shrink -> {
                     int wanted = Math.min(

@@ -20,9 +20,9 @@ public record NodeStatus(
         int leaders,
         String quorum) {
     public static List<NodeStatus> all(
-            Admin admin, Members members, Collection<TopicDescription> topics, Optional<Quorum> quorum) {
+            Admin admin, ClusterNodes members, Collection<TopicDescription> topics, Optional<Quorum> quorum) {
         ReplicaCounts counts = ReplicaCounts.of(topics);
-        Set<Integer> draining = Draining.among(admin, ReplicaCounts.ids(members.active()));
+        Set<Integer> draining = DrainSetting.among(admin, ReplicaCounts.ids(members.active()));
         return members.nodes().stream()
                 .map(node -> new NodeStatus(
                         node.id(),

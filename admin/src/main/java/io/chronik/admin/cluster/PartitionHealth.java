@@ -23,7 +23,7 @@ public record PartitionHealth(
         List<String> underMinInSync) {
     public static PartitionHealth of(Admin admin) {
         Collection<TopicDescription> topics = Topics.all(admin);
-        Map<String, Integer> minInSync = MinInSync.of(
+        Map<String, Integer> minInSync = MinIsr.of(
                 admin,
                 topics.stream()
                         .filter(topic -> topic.partitions().stream().anyMatch(PartitionHealth::isUnderReplicated))

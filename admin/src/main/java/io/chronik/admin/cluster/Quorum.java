@@ -1,6 +1,6 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +31,7 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
             if (e.getCause() instanceof UnsupportedVersionException) {
                 return Optional.empty();
             }
-            throw new Failure(Answers.reason(e.getCause() == null ? e : e.getCause()), e);
+            throw new Failure(AdminResults.reason(e.getCause() == null ? e : e.getCause()), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Failure("interrupted", e);

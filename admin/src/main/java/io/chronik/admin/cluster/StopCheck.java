@@ -11,9 +11,12 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /// What would no longer be served if a node stopped now, as far as `topics` tell.
 public record StopCheck(
-        Members members, List<Integer> voters, Collection<TopicDescription> topics, Map<String, Integer> minInSync) {
+        ClusterNodes members,
+        List<Integer> voters,
+        Collection<TopicDescription> topics,
+        Map<String, Integer> minInSync) {
     public static StopCheck of(
-            Admin admin, Members members, Collection<TopicDescription> topics, Optional<Quorum> quorum) {
+            Admin admin, ClusterNodes members, Collection<TopicDescription> topics, Optional<Quorum> quorum) {
         return new StopCheck(
                 members,
                 quorum.stream()
@@ -21,11 +24,11 @@ public record StopCheck(
                         .map(Quorum.Replica::id)
                         .toList(),
                 topics,
-                MinInSync.of(admin, topics.stream().map(TopicDescription::name).toList()));
+                MinIsr.of(admin, topics.stream().map(TopicDescription::name).toList()));
     }
 
     /// Empty when it is safe.
-    public List<String> against(int node) {
+    public List<String> reasonsNotToStop(int node) {
         List<Integer> active = ReplicaCounts.ids(members.active());
         if (!active.contains(node)) return List.of();
         List<String> offline = new ArrayList<>();

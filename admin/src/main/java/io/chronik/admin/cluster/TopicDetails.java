@@ -1,6 +1,6 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -54,7 +54,7 @@ public record TopicDetails(Summary summary, List<Setting> configs, List<Partitio
 
     public static List<Setting> settings(Admin admin, String topic) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return Answers.await(Answers.about(
+        return AdminResults.await(AdminResults.about(
                         resource, admin.describeConfigs(List.of(resource)).values()))
                 .entries()
                 .stream()

@@ -1,9 +1,9 @@
 package io.chronik.admin.cluster;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
+import io.chronik.admin.NotFound;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -27,7 +27,7 @@ public final class Topics {
 
     /// Internal ones too. One that is deleted meanwhile is left out.
     public static Collection<TopicDescription> all(Admin admin) {
-        Collection<String> names = Answers.await(
+        Collection<String> names = AdminResults.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         return existing(admin, names);
     }
@@ -37,7 +37,7 @@ public final class Topics {
         List<TopicDescription> found = new ArrayList<>();
         for (var answer : admin.describeTopics(names).topicNameValues().values()) {
             try {
-                found.add(Answers.await(answer));
+                found.add(AdminResults.await(answer));
             } catch (Failure e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException
                         || e.getCause() instanceof TopicAuthorizationException)) throw e;
@@ -66,9 +66,9 @@ public final class Topics {
         Map<String, TopicDescription> found = new TreeMap<>();
         for (String name : names) {
             try {
-                found.put(name, Answers.await(Answers.about(name, answers)));
+                found.put(name, AdminResults.await(AdminResults.about(name, answers)));
             } catch (Failure e) {
-                throw e.getCause() == null ? e : Absent.failure(admin, Absent.Noun.topic, name, e.getCause());
+                throw e.getCause() == null ? e : NotFound.failure(admin, NotFound.Kind.topic, name, e.getCause());
             }
         }
         return found;

@@ -1,7 +1,7 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.Note;
-import io.chronik.admin.Wire;
+import io.chronik.admin.ChronikTaggedField;
+import io.chronik.admin.NodeClient;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -13,12 +13,12 @@ import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 
 /// What the coordinator of a group has seen of it, the oldest first. It begins anew when another node coordinates.
-public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Note.Writing {
+public record GroupHistory(List<Event> timeline, List<Lag> lags) implements ChronikTaggedField.Writing {
     public static final GroupHistory NONE = new GroupHistory(List.of(), List.of());
 
     /// `event` is `joined`, `rejoined`, `left`, `fenced`, `expired` or `reset`.
     public record Event(long timeMs, String event, String memberId, String clientId, String host, String reason)
-            implements Note.Writing {
+            implements ChronikTaggedField.Writing {
         @Override
         public void to(DataOutput out) throws IOException {
             out.writeLong(timeMs);
@@ -31,7 +31,7 @@ public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Note
     }
 
     /// Over all partitions.
-    public record Lag(long timeMs, long records) implements Note.Writing {
+    public record Lag(long timeMs, long records) implements ChronikTaggedField.Writing {
         @Override
         public void to(DataOutput out) throws IOException {
             out.writeLong(timeMs);
@@ -44,20 +44,23 @@ public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Note
     }
 
     /// Empty where the coordinator keeps none.
-    public static Optional<GroupHistory> of(Wire wire, ConsumerGroupDescription group) {
+    public static Optional<GroupHistory> of(NodeClient wire, ConsumerGroupDescription group) {
         if (group.coordinator() == null) return Optional.empty();
-        var asked = Note.askIn(new DescribeGroupsRequestData().setGroups(List.of(group.groupId())));
+        var asked = ChronikTaggedField.askIn(new DescribeGroupsRequestData().setGroups(List.of(group.groupId())));
         var answer =
-                wire.ask(group.coordinator(), new DescribeGroupsRequest.Builder(asked), DescribeGroupsResponse.class);
+                wire.send(group.coordinator(), new DescribeGroupsRequest.Builder(asked), DescribeGroupsResponse.class);
         return answer.data().groups().stream()
                 .findFirst()
-                .flatMap(described -> Note.read(
-                        described, in -> new GroupHistory(Note.readAll(in, Event::from), Note.readAll(in, Lag::from))));
+                .flatMap(described -> ChronikTaggedField.read(
+                        described,
+                        in -> new GroupHistory(
+                                ChronikTaggedField.readAll(in, Event::from),
+                                ChronikTaggedField.readAll(in, Lag::from))));
     }
 
     @Override
     public void to(DataOutput out) throws IOException {
-        Note.writeAll(out, timeline);
-        Note.writeAll(out, lags);
+        ChronikTaggedField.writeAll(out, timeline);
+        ChronikTaggedField.writeAll(out, lags);
     }
 }

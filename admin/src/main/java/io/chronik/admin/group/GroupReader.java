@@ -2,13 +2,13 @@ package io.chronik.admin.group;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.admin.NodeClient;
+import io.chronik.admin.NotFound;
 import io.chronik.admin.Offsets;
-import io.chronik.admin.Wire;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.admin.record.Leader;
+import io.chronik.admin.record.LeaderClient;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds out how far behind groups are. For one question: it keeps what it has heard of partitions.
 public final class GroupReader {
     private final Admin admin;
-    private final Wire wire;
+    private final NodeClient wire;
     private final long patienceMs;
     private final Map<TopicPartition, Node> leaders = new HashMap<>();
     private final Map<TopicPartition, Long> starts = new HashMap<>();
@@ -41,7 +41,7 @@ public final class GroupReader {
     private long readingNs;
 
     /// Each lag in seconds takes the reading of a record. After `patienceMs` of that the others stay unknown.
-    public GroupReader(Admin admin, Wire wire, long patienceMs) {
+    public GroupReader(Admin admin, NodeClient wire, long patienceMs) {
         this.admin = admin;
         this.wire = wire;
         this.patienceMs = patienceMs;
@@ -52,22 +52,22 @@ public final class GroupReader {
         var answers = admin.describeConsumerGroups(
                 List.of(group), new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true));
         try {
-            return Answers.await(Answers.about(group, answers.describedGroups()));
+            return AdminResults.await(AdminResults.about(group, answers.describedGroups()));
         } catch (Failure e) {
-            throw e.getCause() == null ? e : Absent.failure(admin, Absent.Noun.group, group, e.getCause());
+            throw e.getCause() == null ? e : NotFound.failure(admin, NotFound.Kind.group, group, e.getCause());
         }
     }
 
     public List<GroupDetails> details(List<ConsumerGroupDescription> groups) {
         Map<String, ListConsumerGroupOffsetsSpec> all = new HashMap<>();
         groups.forEach(group -> all.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
-        var commits = Answers.await(admin.listConsumerGroupOffsets(all).all());
+        var commits = AdminResults.await(admin.listConsumerGroupOffsets(all).all());
         Set<TopicPartition> partitions = new HashSet<>();
         commits.values().forEach(ofGroup -> partitions.addAll(ofGroup.keySet()));
         groups.forEach(group -> partitions.addAll(owners(group).keySet()));
         askAbout(partitions);
         return groups.stream()
-                .map(group -> detailsOf(group, present(Answers.about(group.groupId(), commits))))
+                .map(group -> detailsOf(group, present(AdminResults.about(group.groupId(), commits))))
                 .toList();
     }
 
@@ -173,7 +173,8 @@ public final class GroupReader {
         if (committed < end && (unreadable.contains(partition.topic()) || !hasTime.getAsBoolean())) return next;
         try {
             next.search(
-                    isolation -> new Leader(wire, Answers.about(partition, leaders), isolation).log(partition),
+                    isolation ->
+                            new LeaderClient(wire, AdminResults.about(partition, leaders), isolation).log(partition),
                     end,
                     hasTime);
         } catch (Failure refused) {

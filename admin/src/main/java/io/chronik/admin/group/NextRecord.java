@@ -1,7 +1,7 @@
 package io.chronik.admin.group;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.record.Log;
+import io.chronik.admin.record.PartitionSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +48,7 @@ public final class NextRecord {
 
     /// Searches up to `endOffset` (exclusive) with one fetch, and with more while `hasTime`. A record that was found
     /// before is looked up again, because retention or compaction may have removed it.
-    public void search(Function<IsolationLevel, Log> partition, long endOffset, BooleanSupplier hasTime) {
+    public void search(Function<IsolationLevel, PartitionSource> partition, long endOffset, BooleanSupplier hasTime) {
         if (position > endOffset) {
             position = groupOffset;
             undecided.clear();
@@ -57,7 +57,7 @@ public final class NextRecord {
         for (int bytes = FIRST_FETCH_BYTES; position < endOffset; bytes = Math.min(MAX_FETCH_BYTES, 4 * bytes)) {
             // Below the last stable offset the broker says which transactions were aborted. Above it, only markers do.
             boolean stable = undecided.isEmpty();
-            Log.Piece piece =
+            PartitionSource.Chunk piece =
                     stable ? partition.apply(IsolationLevel.READ_COMMITTED).read(position, bytes) : null;
             if (piece == null || isEmpty(piece)) {
                 stable = false;
@@ -98,7 +98,7 @@ public final class NextRecord {
         undecided.clear();
     }
 
-    private @Nullable Candidate firstCommitted(Log.Piece piece, boolean stable, long endOffset) {
+    private @Nullable Candidate firstCommitted(PartitionSource.Chunk piece, boolean stable, long endOffset) {
         var ahead = new PriorityQueue<AbortedTransaction>(Comparator.comparingLong(AbortedTransaction::firstOffset));
         ahead.addAll(piece.aborted());
         Set<Long> aborted = new HashSet<>();
@@ -141,7 +141,7 @@ public final class NextRecord {
         return records.hasNext() && ControlRecordType.parse(records.next().key()) == ControlRecordType.COMMIT;
     }
 
-    private static boolean isEmpty(Log.Piece piece) {
+    private static boolean isEmpty(PartitionSource.Chunk piece) {
         return !piece.batches().batches().iterator().hasNext();
     }
 }

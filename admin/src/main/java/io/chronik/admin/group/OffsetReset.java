@@ -1,8 +1,8 @@
 package io.chronik.admin.group;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.admin.NotFound;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.StartPoint;
 import io.chronik.admin.cluster.Topics;
@@ -84,17 +84,17 @@ public record OffsetReset(Admin admin, String group) {
         }
         if (!set.isEmpty()) commit(set);
         if (!unset.isEmpty())
-            Answers.await(admin.deleteConsumerGroupOffsets(group, unset).all());
+            AdminResults.await(admin.deleteConsumerGroupOffsets(group, unset).all());
     }
 
     /// Where `offset.metadata.max.bytes` leaves no room for marks, there is no undo.
     private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         try {
-            Answers.await(admin.alterConsumerGroupOffsets(group, offsets).all());
+            AdminResults.await(admin.alterConsumerGroupOffsets(group, offsets).all());
         } catch (Failure e) {
             if (!(e.getCause() instanceof OffsetMetadataTooLarge)) throw e;
             offsets.replaceAll((_, marked) -> new OffsetAndMetadata(marked.offset()));
-            Answers.await(admin.alterConsumerGroupOffsets(group, offsets).all());
+            AdminResults.await(admin.alterConsumerGroupOffsets(group, offsets).all());
         }
     }
 
@@ -102,7 +102,7 @@ public record OffsetReset(Admin admin, String group) {
     private Map<TopicPartition, OffsetAndMetadata> commits() {
         try {
             return GroupReader.present(
-                    Answers.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
+                    AdminResults.await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
         } catch (Failure e) {
             if (e.getCause() instanceof GroupIdNotFoundException) return Map.of();
             throw e;
@@ -119,7 +119,7 @@ public record OffsetReset(Admin admin, String group) {
         if (partitions.isEmpty()) {
             var described = admin.describeConsumerGroups(List.of(group)).describedGroups();
             try {
-                Answers.await(Answers.about(group, described));
+                AdminResults.await(AdminResults.about(group, described));
             } catch (Failure e) {
                 throw e.getCause() == null ? e : absent(e.getCause());
             }
@@ -129,7 +129,7 @@ public record OffsetReset(Admin admin, String group) {
     }
 
     private Failure absent(Throwable cause) {
-        return new Failure(Absent.reason(admin, Absent.Noun.group, group, cause) + " (-t TOPIC makes it)", cause);
+        return new Failure(NotFound.reason(admin, NotFound.Kind.group, group, cause) + " (-t TOPIC makes it)", cause);
     }
 
     private List<TopicPartition> existing(List<PartitionsArgument> arguments) {
@@ -138,7 +138,7 @@ public record OffsetReset(Admin admin, String group) {
         Map<String, TopicDescription> found = Topics.named(admin, topics);
         List<TopicPartition> partitions = new ArrayList<>();
         for (PartitionsArgument argument : arguments) {
-            int count = Answers.about(argument.topic(), found).partitions().size();
+            int count = AdminResults.about(argument.topic(), found).partitions().size();
             argument.partitions().stream()
                     .filter(p -> p < 0 || p >= count)
                     .findFirst()
@@ -175,7 +175,7 @@ public record OffsetReset(Admin admin, String group) {
     private void requireNoMembers() {
         ConsumerGroupDescription description;
         try {
-            description = Answers.await(Answers.about(
+            description = AdminResults.await(AdminResults.about(
                     group, admin.describeConsumerGroups(List.of(group)).describedGroups()));
         } catch (Failure e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A parsed [Filter], or a part of one.
 sealed interface Condition {
-    boolean holdsFor(Stored record);
+    boolean holdsFor(RecordView record);
 
     /// This condition and all conditions nested in it.
     default Stream<Condition> flatten() {
@@ -20,14 +20,14 @@ sealed interface Condition {
         ANY;
 
         @Nullable
-        Run of(Stored record) {
+        ByteRange of(RecordView record) {
             return this == KEY ? record.key() : record.value();
         }
     }
 
     record And(List<Condition> operands) implements Condition {
         @Override
-        public boolean holdsFor(Stored record) {
+        public boolean holdsFor(RecordView record) {
             for (Condition operand : operands) if (!operand.holdsFor(record)) return false;
             return true;
         }
@@ -40,7 +40,7 @@ sealed interface Condition {
 
     record Or(List<Condition> operands) implements Condition {
         @Override
-        public boolean holdsFor(Stored record) {
+        public boolean holdsFor(RecordView record) {
             for (Condition operand : operands) if (operand.holdsFor(record)) return true;
             return false;
         }
@@ -51,22 +51,22 @@ sealed interface Condition {
         }
     }
 
-    record Text(Part part, Needle needle) implements Condition {
+    record Text(Part part, TextFinder needle) implements Condition {
         @Override
-        public boolean holdsFor(Stored record) {
+        public boolean holdsFor(RecordView record) {
             if (part != Part.ANY) return isIn(part.of(record));
             return isIn(record.value()) || isIn(record.key()) || record.anyHeader((_, value) -> isIn(value));
         }
 
-        private boolean isIn(@Nullable Run run) {
+        private boolean isIn(@Nullable ByteRange run) {
             return JsonEscapes.eitherForm(run, needle::isIn);
         }
     }
 
     /// Without a `needle` the header only has to exist.
-    record HeaderText(String name, @Nullable Needle needle) implements Condition {
+    record HeaderText(String name, @Nullable TextFinder needle) implements Condition {
         @Override
-        public boolean holdsFor(Stored record) {
+        public boolean holdsFor(RecordView record) {
             return record.anyHeader((header, value) -> (needle == null || JsonEscapes.eitherForm(value, needle::isIn))
                     && header.text().equalsIgnoreCase(name));
         }
@@ -74,14 +74,14 @@ sealed interface Condition {
 
     record Field(Part part, JsonField field) implements Condition {
         @Override
-        public boolean holdsFor(Stored record) {
+        public boolean holdsFor(RecordView record) {
             return field.holdsIn(part.of(record));
         }
     }
 
-    record Regex(Expression expression) implements Condition {
+    record Regex(BoundedRegex expression) implements Condition {
         @Override
-        public boolean holdsFor(Stored record) {
+        public boolean holdsFor(RecordView record) {
             return JsonEscapes.eitherForm(record.key(), expression::isIn)
                     || JsonEscapes.eitherForm(record.value(), expression::isIn);
         }

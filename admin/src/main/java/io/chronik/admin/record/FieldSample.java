@@ -41,10 +41,10 @@ final class FieldSample {
         this.wantedPath = part + "." + condition.field().path();
     }
 
-    void onRecord(Stored record) {
+    void onRecord(RecordView record) {
         if (hasMatched || records == MAX_RECORDS || bytes >= MAX_BYTES) return;
         records++;
-        Run run = condition.part().of(record);
+        ByteRange run = condition.part().of(record);
         if (run == null) return;
         bytes += run.size();
         hasMatched = condition.holdsFor(record);

@@ -35,7 +35,7 @@ public final class Filter {
         return condition;
     }
 
-    boolean matches(Stored record) {
+    boolean matches(RecordView record) {
         return condition.holdsFor(record);
     }
 }

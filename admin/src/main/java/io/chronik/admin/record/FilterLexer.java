@@ -92,20 +92,20 @@ final class FilterLexer {
         Matcher term = here(depth > 0 ? TERM_IN_GROUP : TERM);
         if (!term.lookingAt()) throw new IllegalStateException("any text is at least a word");
         position = term.group("word") == null ? term.end() : wordEnd(term.start("word"), term.end());
-        if (term.group("expression") != null) return new Condition.Regex(new Expression(term.group("expression")));
+        if (term.group("expression") != null) return new Condition.Regex(new BoundedRegex(term.group("expression")));
         String operand = operand(term);
         if (term.group("header") != null)
-            return new Condition.HeaderText(term.group("header"), operand.isEmpty() ? null : new Needle(operand));
+            return new Condition.HeaderText(term.group("header"), operand.isEmpty() ? null : new TextFinder(operand));
         if (term.group("of") == null)
             return new Condition.Text(
-                    term.group("part") == null ? Part.ANY : part(term.group("part")), new Needle(operand));
+                    term.group("part") == null ? Part.ANY : part(term.group("part")), new TextFinder(operand));
         Part part = part(term.group("of"));
         if (term.group("path") != null)
             return new Condition.Field(part, new JsonField(term.group("path"), operator(term), operand));
         // `value.a:b` is a field in the syntax of Lucene, but may also be text, such as `key.serializer:json`.
         return new Condition.Or(List.of(
                 new Condition.Field(part, new JsonField(term.group("colonPath"), "=", operand)),
-                new Condition.Text(Part.ANY, new Needle(text.substring(start, position)))));
+                new Condition.Text(Part.ANY, new TextFinder(text.substring(start, position)))));
     }
 
     /// A word ends before an attached operator, and before parentheses that close groups.

@@ -21,10 +21,10 @@ public final class FilterMatcher {
     }
 
     public boolean matches(ConsumerRecord<byte[], byte[]> record) {
-        return filter.text().isEmpty() || matches(Stored.of(record));
+        return filter.text().isEmpty() || matches(RecordView.of(record));
     }
 
-    boolean matches(Stored record) {
+    boolean matches(RecordView record) {
         for (FieldSample sample : samples) sample.onRecord(record);
         boolean matches = filter.matches(record);
         hasMatched |= matches;

@@ -21,12 +21,12 @@ final class JsonEscapes {
     private JsonEscapes() {}
 
     /// Whether `test` accepts the bytes as they are stored, or after decoding.
-    static boolean eitherForm(@Nullable Run run, Predicate<Run> test) {
+    static boolean eitherForm(@Nullable ByteRange run, Predicate<ByteRange> test) {
         return run != null && (test.test(run) || (hasBackslash(run) && test.test(decode(run))));
     }
 
     /// Runs on every record that does not match, so it tests eight bytes at a time.
-    static boolean hasBackslash(Run run) {
+    static boolean hasBackslash(ByteRange run) {
         byte[] bytes = run.array();
         int at = run.from();
         for (; at + Long.BYTES <= run.to(); at += Long.BYTES) {
@@ -38,7 +38,7 @@ final class JsonEscapes {
     }
 
     /// The result is UTF-8, and never longer than the input.
-    static Run decode(Run run) {
+    static ByteRange decode(ByteRange run) {
         byte[] bytes = run.array();
         byte[] decoded = new byte[run.size()];
         int size = 0;
@@ -56,11 +56,11 @@ final class JsonEscapes {
                 decoded[size++] = bytes[at++];
             }
         }
-        return new Run(decoded, 0, size);
+        return new ByteRange(decoded, 0, size);
     }
 
     /// Reads one Unicode escape, or a surrogate pair of them. Returns -1 for anything else.
-    private static int codePointAt(Run run, int at) {
+    private static int codePointAt(ByteRange run, int at) {
         int first = codeUnitAt(run, at);
         if (first < 0 || !Character.isSurrogate((char) first)) return first;
         int second = codeUnitAt(run, at + UNICODE_ESCAPE_BYTES);
@@ -69,7 +69,7 @@ final class JsonEscapes {
                 : -1;
     }
 
-    private static int codeUnitAt(Run run, int at) {
+    private static int codeUnitAt(ByteRange run, int at) {
         byte[] bytes = run.array();
         if (at + UNICODE_ESCAPE_BYTES > run.to() || bytes[at] != '\\' || bytes[at + 1] != 'u') return -1;
         int unit = 0;

@@ -21,7 +21,7 @@ final class JsonField {
     private final @Nullable BigDecimal number;
 
     /// What must stand in the bytes, unless they have escapes: looking is faster than parsing.
-    private final Predicate<Run> needed;
+    private final Predicate<ByteRange> needed;
 
     JsonField(String path, String operator, String text) {
         this.path = List.of(path.split("\\.", -1));
@@ -29,8 +29,8 @@ final class JsonField {
         this.text = text;
         this.number = text.matches("-?[0-9]+(\\.[0-9]+)?") ? new BigDecimal(text) : null;
         this.needed = number == null
-                ? new Needle(operator.startsWith("=") ? text : this.path.getLast())::isIn
-                : NumberGlance.of(this.path.getLast(), operator, number.doubleValue())::mayBeIn;
+                ? new TextFinder(operator.startsWith("=") ? text : this.path.getLast())::isIn
+                : NumberPrefilter.of(this.path.getLast(), operator, number.doubleValue())::mayBeIn;
     }
 
     String path() {
@@ -49,7 +49,7 @@ final class JsonField {
         return number != null;
     }
 
-    boolean holdsIn(@Nullable Run run) {
+    boolean holdsIn(@Nullable ByteRange run) {
         if (run == null || !(needed.test(run) || JsonEscapes.hasBackslash(run))) return false;
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), run.array(), run.from(), run.size())) {
             return json.nextToken() != null && holds(json, 0);

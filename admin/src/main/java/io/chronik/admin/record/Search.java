@@ -20,10 +20,10 @@ public final class Search {
     /// @param backwards the newest first
     /// @param limit records of a page
     /// @param shownBytes of each key and value
-    public record Terms(Filter filter, boolean backwards, int limit, int shownBytes) {}
+    public record Query(Filter filter, boolean backwards, int limit, int shownBytes) {}
 
     /// Offsets `[from, end)` of a partition.
-    public record Stretch(Log log, long from, long end) {}
+    public record OffsetRange(PartitionSource log, long from, long end) {}
 
     /// Controls how long a search runs, and lets it give way to others. `heldBytes` is the heap that the search keeps
     /// occupied while a method blocks.
@@ -49,7 +49,7 @@ public final class Search {
     /// @param positions by partition, the `from` of the next page, or backwards its `end`
     /// @param tooLarge batches that were passed over because they unpack to too much
     public record Page(
-            List<Found> records,
+            List<FoundRecord> records,
             Map<Integer, Long> positions,
             long offsetsLeft,
             long scannedRecords,
@@ -59,23 +59,25 @@ public final class Search {
 
     /// Ends when the page is full, nothing is left, or the budget is used up. Each partition
     /// takes one step in any case, so that pages get on whatever the budget is.
-    public static Page page(List<Stretch> stretches, Terms terms, Budget budget) {
-        Effort effort = new Effort();
+    public static Page page(List<OffsetRange> stretches, Query terms, Budget budget) {
+        ScanStats effort = new ScanStats();
         FilterMatcher matcher = new FilterMatcher(terms.filter);
         int share = Math.ceilDiv(terms.limit, Math.max(1, stretches.size()));
-        List<Walk> walks = stretches.stream()
-                .map(stretch -> new Walk(stretch, terms, share, new Walk.Shared(effort, matcher, budget)))
+        List<PartitionScan> walks = stretches.stream()
+                .map(stretch ->
+                        new PartitionScan(stretch, terms, share, new PartitionScan.Shared(effort, matcher, budget)))
                 .toList();
-        Comparator<Walk> byTime = Comparator.comparingLong(Walk::timeMs).thenComparingInt(Walk::partition);
-        PriorityQueue<Walk> open = new PriorityQueue<>(terms.backwards ? byTime.reversed() : byTime);
-        for (Walk walk : walks) {
+        Comparator<PartitionScan> byTime =
+                Comparator.comparingLong(PartitionScan::timeMs).thenComparingInt(PartitionScan::partition);
+        PriorityQueue<PartitionScan> open = new PriorityQueue<>(terms.backwards ? byTime.reversed() : byTime);
+        for (PartitionScan walk : walks) {
             if (walk.offsetsLeft() > 0) walk.step();
             if (walk.offsetsLeft() > 0) open.add(walk);
         }
-        List<Found> records = new ArrayList<>();
+        List<FoundRecord> records = new ArrayList<>();
         while (!open.isEmpty() && records.size() < terms.limit) {
-            Walk first = open.remove();
-            Found match = first.take();
+            PartitionScan first = open.remove();
+            FoundRecord match = first.take();
             if (match != null) records.add(match);
             else if (budget.allowsStep(effort.bytes, effort.matchBytes)) first.step();
             else break;
@@ -86,7 +88,7 @@ public final class Search {
         return new Page(
                 records,
                 positions,
-                walks.stream().mapToLong(Walk::offsetsLeft).sum(),
+                walks.stream().mapToLong(PartitionScan::offsetsLeft).sum(),
                 effort.records,
                 effort.bytes,
                 effort.tooLarge,
@@ -94,9 +96,11 @@ public final class Search {
     }
 
     /// The record at `offset`, or the next that there is within the budget.
-    public static Optional<Found> first(Log log, long offset, int shownBytes, Budget budget) {
+    public static Optional<FoundRecord> first(PartitionSource log, long offset, int shownBytes, Budget budget) {
         Page page = page(
-                List.of(new Stretch(log, offset, Long.MAX_VALUE)), new Terms(Filter.ALL, false, 1, shownBytes), budget);
+                List.of(new OffsetRange(log, offset, Long.MAX_VALUE)),
+                new Query(Filter.ALL, false, 1, shownBytes),
+                budget);
         if (page.tooLarge > 0)
             throw new Failure(
                     "the batch at offset " + offset + " unpacks to more than 32 MiB; read it with `chronik consume`");

@@ -1,6 +1,6 @@
 package io.chronik.admin.transaction;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// null of one that is not open; of a hanging one they count from its producer's last record.
 public record ListedTransaction(
         @Nullable String transactionalId,
-        State state,
+        TransactionStatus state,
         long producerId,
         @Nullable Instant since,
         @Nullable Long ageMs,
         long blockedRecords,
-        List<Part> partitions) {
+        List<BlockedPartition> partitions) {
     private static final Comparator<ListedTransaction> ORDER = Comparator.comparing(
                     ListedTransaction::since, Comparator.nullsLast(Comparator.naturalOrder()))
             .thenComparing(ListedTransaction::transactionalId, Comparator.nullsFirst(Comparator.naturalOrder()));
@@ -31,8 +31,8 @@ public record ListedTransaction(
     static List<ListedTransaction> all(
             Collection<TransactionListing> listings,
             Map<String, TransactionDescription> open,
-            OpenWrites writes,
-            List<OpenWrite> hanging,
+            PartitionTransactions writes,
+            List<PartitionTransaction> hanging,
             Instant now) {
         List<ListedTransaction> all = new ArrayList<>();
         hanging.forEach(write -> all.add(hanging(writes, write, now)));
@@ -40,10 +40,10 @@ public record ListedTransaction(
             TransactionDescription description = open.get(listing.transactionalId());
             if (description != null) {
                 all.add(open(listing.transactionalId(), description, writes, now));
-            } else if (!State.of(listing.state()).isOpen()) {
+            } else if (!TransactionStatus.of(listing.state()).isOpen()) {
                 all.add(new ListedTransaction(
                         listing.transactionalId(),
-                        State.of(listing.state()),
+                        TransactionStatus.of(listing.state()),
                         listing.producerId(),
                         null,
                         null,
@@ -55,12 +55,12 @@ public record ListedTransaction(
         return all;
     }
 
-    private static ListedTransaction hanging(OpenWrites writes, OpenWrite write, Instant now) {
+    private static ListedTransaction hanging(PartitionTransactions writes, PartitionTransaction write, Instant now) {
         Instant since = Instant.ofEpochMilli(write.lastTimestampMs());
-        Part part = Part.of(writes, write);
+        BlockedPartition part = BlockedPartition.of(writes, write);
         return new ListedTransaction(
                 null,
-                State.Hanging,
+                TransactionStatus.Hanging,
                 write.writer().producerId(),
                 since,
                 ageMs(since, now),
@@ -68,17 +68,24 @@ public record ListedTransaction(
                 List.of(part));
     }
 
-    private static ListedTransaction open(String id, TransactionDescription open, OpenWrites writes, Instant now) {
+    private static ListedTransaction open(
+            String id, TransactionDescription open, PartitionTransactions writes, Instant now) {
         Instant since = openSince(open);
-        List<Part> parts = Part.of(writes, open);
+        List<BlockedPartition> parts = BlockedPartition.of(writes, open);
         return new ListedTransaction(
-                id, State.of(open.state()), open.producerId(), since, ageMs(since, now), Part.blocked(parts), parts);
+                id,
+                TransactionStatus.of(open.state()),
+                open.producerId(),
+                since,
+                ageMs(since, now),
+                BlockedPartition.blocked(parts),
+                parts);
     }
 
     /// Null when it is not open.
     public static @Nullable Instant openSince(TransactionDescription transaction) {
         var startMs = transaction.transactionStartTimeMs();
-        return startMs.isPresent() && State.of(transaction.state()).isOpen()
+        return startMs.isPresent() && TransactionStatus.of(transaction.state()).isOpen()
                 ? Instant.ofEpochMilli(startMs.getAsLong())
                 : null;
     }
@@ -89,11 +96,11 @@ public record ListedTransaction(
                 : Long.valueOf(Math.max(0, Duration.between(since, now).toMillis()));
     }
 
-    /// Partitions are asked before the coordinators: see [OpenWrites#hanging].
+    /// Partitions are asked before the coordinators: see [PartitionTransactions#hanging].
     public static List<ListedTransaction> ofCluster(Admin admin) {
-        OpenWrites writes = OpenWrites.everywhere(admin);
-        var listings = Answers.await(admin.listTransactions().all());
-        Coordinated coordinated = Coordinated.of(admin, listings);
+        PartitionTransactions writes = PartitionTransactions.everywhere(admin);
+        var listings = AdminResults.await(admin.listTransactions().all());
+        CoordinatedTransactions coordinated = CoordinatedTransactions.of(admin, listings);
         return all(listings, coordinated.open(), writes, writes.hanging(admin, coordinated), Instant.now());
     }
 }

@@ -1,5 +1,5 @@
 /// Open transactions. What their coordinators know (`Coordinated`) is held against what is open in partitions
-/// ([OpenWrites]), since only that keeps readers waiting.
+/// ([PartitionTransactions]), since only that keeps readers waiting.
 @NullMarked
 package io.chronik.admin.transaction;
 

@@ -62,14 +62,14 @@ class MovePlanTest {
         // Then
         assertThat(plan.moves()).isEmpty();
         assertThat(plan.shrinks()).containsEntry(new TopicPartition("a", 0), List.of(1, 3));
-        assertThat(plan.refused(topic -> 2)).isEmpty();
-        assertThat(plan.refused(topic -> 3)).as("two of two").isEmpty();
+        assertThat(plan.topicsBelowMinIsr(topic -> 2)).isEmpty();
+        assertThat(plan.topicsBelowMinIsr(topic -> 3)).as("two of two").isEmpty();
     }
 
     @Test
     void onlyReplicaIsNeverGivenUp() {
         MovePlan plan = MovePlan.away(2, List.of(topic("a", partition(0, TWO))), List.of(TWO));
-        assertThat(plan.refused(topic -> 1)).containsExactly("a");
+        assertThat(plan.topicsBelowMinIsr(topic -> 1)).containsExactly("a");
     }
 
     @Test
@@ -82,7 +82,7 @@ class MovePlanTest {
         MovePlan plan = MovePlan.away(2, List.of(topic), List.of(ONE, TWO, THREE));
 
         // Then
-        assertThat(plan.refused(name -> 2)).containsExactly("a");
+        assertThat(plan.topicsBelowMinIsr(name -> 2)).containsExactly("a");
     }
 
     private static TopicDescription topic(String name, TopicPartitionInfo... partitions) {

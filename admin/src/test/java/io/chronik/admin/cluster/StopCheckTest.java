@@ -20,7 +20,7 @@ class StopCheckTest {
     private static StopCheck of(int alive, int inSync) {
         var partition = new TopicPartitionInfo(0, nodes(1).getFirst(), nodes(3), nodes(inSync));
         return new StopCheck(
-                new Members("c", 1, nodes(alive)),
+                new ClusterNodes("c", 1, nodes(alive)),
                 List.of(1, 2, 3),
                 List.of(new TopicDescription("t", false, List.of(partition))),
                 Map.of("t", 2));
@@ -28,10 +28,10 @@ class StopCheckTest {
 
     @Test
     void aNodeMayStopWhenNothingNeedsIt() {
-        assertThat(of(3, 3).against(1)).isEmpty();
-        assertThat(of(3, 2).against(3)).isEmpty();
-        assertThat(of(3, 2).against(1)).containsExactly("partition t-0 would refuse acks=all");
-        assertThat(of(2, 1).against(1))
+        assertThat(of(3, 3).reasonsNotToStop(1)).isEmpty();
+        assertThat(of(3, 2).reasonsNotToStop(3)).isEmpty();
+        assertThat(of(3, 2).reasonsNotToStop(1)).containsExactly("partition t-0 would refuse acks=all");
+        assertThat(of(2, 1).reasonsNotToStop(1))
                 .containsExactly("the metadata quorum would lose its majority", "partition t-0 would have no leader");
     }
 }

@@ -2,7 +2,7 @@ package io.chronik.admin.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.record.Log;
+import io.chronik.admin.record.PartitionSource;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -150,21 +150,21 @@ class NextRecordTest {
             byLastOffset.put(end - 1, batch);
         }
 
-        Log log(IsolationLevel isolation) {
-            return new Log() {
+        PartitionSource log(IsolationLevel isolation) {
+            return new PartitionSource() {
                 @Override
                 public int partition() {
                     return 0;
                 }
 
                 @Override
-                public Piece read(long offset, int maxBytes) {
+                public Chunk read(long offset, int maxBytes) {
                     return fetch(Math.max(start, offset), maxBytes, isolation == IsolationLevel.READ_COMMITTED);
                 }
             };
         }
 
-        private Log.Piece fetch(long offset, int maxBytes, boolean committed) {
+        private PartitionSource.Chunk fetch(long offset, int maxBytes, boolean committed) {
             long limit = committed ? openSince.values().stream().reduce(end, Math::min) : end;
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             for (MemoryRecords batch :
@@ -172,7 +172,7 @@ class NextRecordTest {
                 if (bytes.size() > 0 && bytes.size() + batch.sizeInBytes() > maxBytes) break;
                 bytes.writeBytes(Utils.toArray(batch.buffer()));
             }
-            return new Log.Piece(
+            return new PartitionSource.Chunk(
                     MemoryRecords.readableRecords(ByteBuffer.wrap(bytes.toByteArray())),
                     committed ? List.copyOf(abortedByMarker.tailMap(offset).values()) : List.of(),
                     start);

@@ -12,7 +12,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
 /// A partition of batches that Kafka's own writer has made.
-final class MemoryLog implements Log {
+final class MemoryLog implements PartitionSource {
     final List<AbortedTransaction> aborted = new ArrayList<>();
     private final int partition;
     private final TreeMap<Long, MemoryRecords> byLastOffset = new TreeMap<>();
@@ -36,8 +36,8 @@ final class MemoryLog implements Log {
 
     Search.Page search(String filter, boolean backwards, int limit) {
         return Search.page(
-                List.of(new Search.Stretch(this, 0, end)),
-                new Search.Terms(Filter.parse(filter), backwards, limit, 100),
+                List.of(new Search.OffsetRange(this, 0, end)),
+                new Search.Query(Filter.parse(filter), backwards, limit, 100),
                 (_, _) -> true);
     }
 
@@ -47,13 +47,13 @@ final class MemoryLog implements Log {
     }
 
     @Override
-    public Piece read(long offset, int maxBytes) {
+    public Chunk read(long offset, int maxBytes) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (MemoryRecords batch : byLastOffset.tailMap(offset).values()) {
             if (bytes.size() > 0 && bytes.size() + batch.sizeInBytes() > maxBytes) break;
             bytes.writeBytes(Utils.toArray(batch.buffer()));
         }
         bytesRead += bytes.size();
-        return new Piece(MemoryRecords.readableRecords(ByteBuffer.wrap(bytes.toByteArray())), aborted, start);
+        return new Chunk(MemoryRecords.readableRecords(ByteBuffer.wrap(bytes.toByteArray())), aborted, start);
     }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,15 +40,16 @@ class SearchTest {
             List<Long> matches = fill(logs, random);
             Map<Integer, Long> at = new HashMap<>();
             logs.forEach(log -> at.put(log.partition(), backwards ? log.end : 0));
-            Search.Terms terms = new Search.Terms(Filter.parse("needle"), backwards, random.nextInt(1, 60), 10);
+            Search.Query terms = new Search.Query(Filter.parse("needle"), backwards, random.nextInt(1, 60), 10);
 
             // When
             List<Long> found = new ArrayList<>();
             for (long left = Long.MAX_VALUE; left > 0; ) {
-                List<Search.Stretch> stretches = logs.stream()
+                List<Search.OffsetRange> stretches = logs.stream()
                         .map(log -> {
-                            long position = Answers.about(log.partition(), at);
-                            return new Search.Stretch(log, backwards ? 0 : position, backwards ? position : log.end);
+                            long position = AdminResults.about(log.partition(), at);
+                            return new Search.OffsetRange(
+                                    log, backwards ? 0 : position, backwards ? position : log.end);
                         })
                         .toList();
                 Search.Page page = Search.page(stretches, terms, (_, _) -> random.nextInt(4) > 0);
@@ -90,8 +91,8 @@ class SearchTest {
         assertThat(log.bytesRead).isLessThan(200_000);
 
         Search.Page page = Search.page(
-                List.of(new Search.Stretch(log, 0, log.end)),
-                new Search.Terms(Filter.parse("y"), true, 50, 0),
+                List.of(new Search.OffsetRange(log, 0, log.end)),
+                new Search.Query(Filter.parse("y"), true, 50, 0),
                 (bytes, _) -> bytes < 1_000_000);
         assertThat(page.scannedBytes()).isBetween(1_000_000L, 10_000_000L);
         assertThat(page.offsetsLeft() + page.scannedRecords()).isEqualTo(40_000);
@@ -105,8 +106,8 @@ class SearchTest {
         List<Long> held = new ArrayList<>();
 
         Search.page(
-                List.of(new Search.Stretch(log, 0, log.end)),
-                new Search.Terms(Filter.parse("y"), false, 50, 0),
+                List.of(new Search.OffsetRange(log, 0, log.end)),
+                new Search.Query(Filter.parse("y"), false, 50, 0),
                 new Search.Budget() {
                     @Override
                     public boolean allowsStep(long scannedBytes, long heldBytes) {
@@ -134,8 +135,8 @@ class SearchTest {
             List<Long> heldWhileWaiting = new ArrayList<>();
 
             Search.Page page = Search.page(
-                    List.of(new Search.Stretch(log, 0, log.end)),
-                    new Search.Terms(Filter.ALL, backwards, 50, 10),
+                    List.of(new Search.OffsetRange(log, 0, log.end)),
+                    new Search.Query(Filter.ALL, backwards, 50, 10),
                     new Search.Budget() {
                         @Override
                         public boolean allowsStep(long scannedBytes, long heldBytes) {
@@ -154,7 +155,7 @@ class SearchTest {
                     });
 
             assertThat(heldWhileWaiting).hasSize(1).allMatch(bytes -> bytes < 1_000);
-            assertThat(page.records()).extracting(Found::offset).containsExactlyInAnyOrder(0L, 1L, 2L);
+            assertThat(page.records()).extracting(FoundRecord::offset).containsExactlyInAnyOrder(0L, 1L, 2L);
             assertThat(page.scannedRecords()).isEqualTo(3);
         }
     }
@@ -167,8 +168,8 @@ class SearchTest {
         MemoryLog log = new MemoryLog(0).add(Compression.NONE, batch);
 
         Search.Page page = Search.page(
-                List.of(new Search.Stretch(log, 0, log.end)),
-                new Search.Terms(Filter.parse("x"), backwards, 50, 0),
+                List.of(new Search.OffsetRange(log, 0, log.end)),
+                new Search.Query(Filter.parse("x"), backwards, 50, 0),
                 new Search.Budget() {
                     @Override
                     public boolean allowsStep(long scannedBytes, long heldBytes) {
@@ -181,7 +182,7 @@ class SearchTest {
                     }
                 });
 
-        assertThat(page.records()).extracting(Found::offset).containsExactly(backwards ? 39L : 0L);
+        assertThat(page.records()).extracting(FoundRecord::offset).containsExactly(backwards ? 39L : 0L);
         assertThat(page.offsetsLeft()).isEqualTo(39);
     }
 
@@ -198,7 +199,7 @@ class SearchTest {
         }
 
         assertThat(log.search("", false, 10).records())
-                .extracting(Found::offset)
+                .extracting(FoundRecord::offset)
                 .containsExactly(1L, 4L);
         assertThat(Search.first(log, 5, 0, (_, _) -> true)).isEmpty();
     }
@@ -206,13 +207,13 @@ class SearchTest {
     @Test
     void aBatchThatUnpacksToTooMuchIsCountedAndPassedOver() {
         MemoryLog log = new MemoryLog(0)
-                .add(Compression.gzip().build(), new SimpleRecord(new byte[Batches.MAX_UNPACKED_BYTES]))
+                .add(Compression.gzip().build(), new SimpleRecord(new byte[ChunkReader.MAX_UNPACKED_BYTES]))
                 .add(Compression.NONE, record(1, "small"));
 
         Search.Page page = log.search("", false, 10);
 
         assertThat(page.tooLarge()).isOne();
-        assertThat(page.records()).extracting(Found::offset).containsExactly(1L);
+        assertThat(page.records()).extracting(FoundRecord::offset).containsExactly(1L);
         assertThatThrownBy(() -> Search.first(log, 0, 0, (_, _) -> false)).hasMessageContaining("more than 32 MiB");
     }
 
@@ -221,7 +222,7 @@ class SearchTest {
         MemoryLog log = new MemoryLog(0)
                 .add(Compression.NONE, new SimpleRecord(new byte[] {'a', (byte) 0xc3}, "ab東京".getBytes(UTF_8)));
 
-        Found found = Search.first(log, 0, 6, (_, _) -> false).orElseThrow();
+        FoundRecord found = Search.first(log, 0, 6, (_, _) -> false).orElseThrow();
 
         assertThat(Json.line(found.key())).isEqualTo("{\"size\":2,\"base64\":\"YcM=\",\"cut\":false}");
         assertThat(Json.line(found.value())).isEqualTo("{\"size\":8,\"text\":\"ab東\",\"cut\":true}");

@@ -3,7 +3,7 @@ package io.chronik.admin.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.admin.transaction.OpenWrite.Writer;
+import io.chronik.admin.transaction.PartitionTransaction.Writer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +29,17 @@ class ListedTransactionTest {
                 1, TransactionState.ONGOING, producerId, 0, 60_000, OptionalLong.of(startMs), Set.of(partitions));
     }
 
-    private static OpenWrite write(long producerId, TopicPartition partition, long startOffset, long lastTimestampMs) {
-        return new OpenWrite(new Writer(producerId, partition), (short) 0, 0, startOffset, lastTimestampMs);
+    private static PartitionTransaction write(
+            long producerId, TopicPartition partition, long startOffset, long lastTimestampMs) {
+        return new PartitionTransaction(new Writer(producerId, partition), (short) 0, 0, startOffset, lastTimestampMs);
     }
 
     @Test
     void openOnesComeFirstByAgeWithWhatTheyBlock() {
         // Given
-        OpenWrite known = write(2, ORDERS, 40, 900_000);
-        OpenWrite hanging = write(9, AUDIT, 7, 100_000);
-        OpenWrites writes = new OpenWrites(
+        PartitionTransaction known = write(2, ORDERS, 40, 900_000);
+        PartitionTransaction hanging = write(9, AUDIT, 7, 100_000);
+        PartitionTransactions writes = new PartitionTransactions(
                 Map.of(known.writer(), known, hanging.writer(), hanging), Map.of(ORDERS, 100L, AUDIT, 8L));
 
         // When
@@ -57,14 +58,14 @@ class ListedTransactionTest {
         assertThat(all).extracting(ListedTransaction::transactionalId).containsExactly(null, "old", "new", "a-idle");
         assertThat(all).extracting(ListedTransaction::blockedRecords).containsExactly(1L, 0L, 60L, 0L);
         assertThat(all).extracting(ListedTransaction::ageMs).containsExactly(900_000L, 500_000L, 200_000L, null);
-        assertThat(all.getFirst().state()).isEqualTo(State.Hanging);
+        assertThat(all.getFirst().state()).isEqualTo(TransactionStatus.Hanging);
         assertThat(all.getFirst().partitions()).hasToString("[audit:0@7]");
         assertThat(all.get(1).partitions()).hasToString("[audit:0, orders:3]");
     }
 
     @Test
     void coordinatorOwnsWhatItsProducerWroteInItsPartitionsOnly() {
-        Coordinated coordinated = new Coordinated(Map.of("id", open(2, 0, ORDERS)));
+        CoordinatedTransactions coordinated = new CoordinatedTransactions(Map.of("id", open(2, 0, ORDERS)));
         assertThat(coordinated.owner(new Writer(2, ORDERS))).contains("id");
         assertThat(coordinated.owner(new Writer(2, AUDIT))).isEmpty();
         assertThat(coordinated.owner(new Writer(3, ORDERS))).isEmpty();
@@ -72,18 +73,21 @@ class ListedTransactionTest {
 
     @Test
     void placeIsWrittenAsItIsShown() {
-        assertThat(Place.parse("orders:3@1042"))
-                .isEqualTo(new Place("orders", 3, 1042))
+        assertThat(TransactionStart.parse("orders:3@1042"))
+                .isEqualTo(new TransactionStart("orders", 3, 1042))
                 .hasToString("orders:3@1042");
         for (String none : new String[] {"orders", "orders:3", "orders@1042", "orders:-1@3", "orders:3@x", ":3@4"}) {
-            assertThatThrownBy(() -> Place.parse(none)).as(none).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> TransactionStart.parse(none))
+                    .as(none)
+                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 
     @Test
     void statesHaveTheNamesOfTheCoordinator() {
-        assertThat(State.of(TransactionState.PREPARE_ABORT)).isEqualTo(State.PrepareAbort);
-        assertThat(State.of(TransactionState.COMPLETE_COMMIT).isOpen()).isFalse();
-        assertThat(State.of(TransactionState.ONGOING).isOpen()).isTrue();
+        assertThat(TransactionStatus.of(TransactionState.PREPARE_ABORT)).isEqualTo(TransactionStatus.PrepareAbort);
+        assertThat(TransactionStatus.of(TransactionState.COMPLETE_COMMIT).isOpen())
+                .isFalse();
+        assertThat(TransactionStatus.of(TransactionState.ONGOING).isOpen()).isTrue();
     }
 }

@@ -11,6 +11,6 @@ public abstract class AdministratorCommand extends ClientCommand {
     public static final String PROPERTIES = "admin.properties";
 
     protected AdministratorCommand() {
-        connection.otherwise(Path.of(DIRECTORY, PROPERTIES));
+        connection.useByDefault(Path.of(DIRECTORY, PROPERTIES));
     }
 }

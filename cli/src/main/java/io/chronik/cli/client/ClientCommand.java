@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 /// A command that talks to a cluster through the admin client. Returns its exit code: 0, or 1 when any item failed.
 public abstract class ClientCommand implements Callable<Integer> {
     @Mixin
-    protected final Connection connection = new Connection();
+    protected final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
     protected final Output output = new Output();

@@ -1,10 +1,10 @@
 package io.chronik.cli.client;
 
-import io.chronik.admin.Span;
+import io.chronik.admin.DurationText;
 import io.chronik.admin.StartPoint;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
-import io.chronik.admin.transaction.Place;
+import io.chronik.admin.transaction.TransactionStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
@@ -32,9 +32,9 @@ public final class Converters {
         }
     }
 
-    public static final class ToSpan extends Parsing<Duration> {
-        public ToSpan() {
-            super(text -> Span.parse(text)
+    public static final class ToDuration extends Parsing<Duration> {
+        public ToDuration() {
+            super(text -> DurationText.parse(text)
                     .orElseThrow(() -> new IllegalArgumentException("'" + text + "': write 90s, 5m, 1h or 7d")));
         }
     }
@@ -57,9 +57,9 @@ public final class Converters {
         }
     }
 
-    public static final class ToPlace extends Parsing<Place> {
-        public ToPlace() {
-            super(Place::parse);
+    public static final class ToTransactionStart extends Parsing<TransactionStart> {
+        public ToTransactionStart() {
+            super(TransactionStart::parse);
         }
     }
 }

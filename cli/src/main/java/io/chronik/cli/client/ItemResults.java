@@ -1,8 +1,8 @@
 package io.chronik.cli.client;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.admin.NotFound;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Table;
 import java.util.ArrayList;
@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
 /// each that failed. Any failed item makes the command fail.
 public final class ItemResults {
     /// One item. `status` is `ok` (or what a dry run would do), or `failed`.
-    private record Item(String name, String status, Optional<Refusal> refusal) {}
+    private record Item(String name, String status, Optional<ItemError> refusal) {}
 
     /// `error` is its name in the protocol, `reason` the line for people.
-    private record Refusal(String error, String message, String reason) {}
+    private record ItemError(String error, String message, String reason) {}
 
     private final Admin admin;
-    private final Absent.Noun noun;
+    private final NotFound.Kind noun;
     private final List<Item> items = new ArrayList<>();
     private @Nullable Throwable unanswered;
 
     /// `noun` is what the items are; `admin` is asked for near names when one does not exist.
-    public ItemResults(Admin admin, Absent.Noun noun) {
+    public ItemResults(Admin admin, NotFound.Kind noun) {
         this.admin = admin;
         this.noun = noun;
     }
@@ -42,12 +42,12 @@ public final class ItemResults {
     }
 
     private void failed(String name, Throwable cause) {
-        if (!Absent.isRefusal(cause)) {
+        if (!NotFound.isErrorResponse(cause)) {
             unanswered = cause;
         }
-        String reason = Absent.reason(admin, noun, name, cause);
-        String message = Absent.isAbsent(noun, cause) ? reason : String.valueOf(cause.getMessage());
-        Refusal refusal = new Refusal(Errors.forException(cause).name(), message, reason);
+        String reason = NotFound.reason(admin, noun, name, cause);
+        String message = NotFound.isNotFound(noun, cause) ? reason : String.valueOf(cause.getMessage());
+        ItemError refusal = new ItemError(Errors.forException(cause).name(), message, reason);
         items.add(new Item(name, "failed", Optional.of(refusal)));
     }
 
@@ -76,7 +76,7 @@ public final class ItemResults {
     }
 
     /// Items that failed with `error` count as done, with `status`.
-    public void forgive(String error, String status) {
+    public void treatAsSuccess(String error, String status) {
         items.replaceAll(item ->
                 item.refusal().filter(refusal -> refusal.error().equals(error)).isPresent()
                         ? new Item(item.name(), status, Optional.empty())
@@ -101,18 +101,18 @@ public final class ItemResults {
             Map<String, Object> row = new java.util.LinkedHashMap<>();
             row.put(noun.name(), item.name());
             row.put("status", item.status());
-            row.put("error", item.refusal().map(Refusal::error));
-            row.put("message", item.refusal().map(Refusal::message));
+            row.put("error", item.refusal().map(ItemError::error));
+            row.put("message", item.refusal().map(ItemError::message));
             rows.add(row);
-            table.row(item.name(), item.refusal().map(Refusal::error).orElse(item.status()));
+            table.row(item.name(), item.refusal().map(ItemError::error).orElse(item.status()));
         }
         output.show(rows, table::print);
         if (unanswered != null) {
-            throw new Failure(Answers.reason(unanswered), unanswered);
+            throw new Failure(AdminResults.reason(unanswered), unanswered);
         }
-        List<Refusal> refusals =
+        List<ItemError> refusals =
                 items.stream().map(Item::refusal).flatMap(Optional::stream).toList();
-        refusals.forEach(refusal -> output.complain(refusal.reason()));
+        refusals.forEach(refusal -> output.warn(refusal.reason()));
         return refusals.isEmpty() ? 0 : 1;
     }
 }

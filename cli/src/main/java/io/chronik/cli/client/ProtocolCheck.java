@@ -76,7 +76,7 @@ final class ProtocolCheck {
             return Optional.empty();
         } catch (IOException closed) {
             if (!established)
-                return isHangUp(closed) && Handshake.isOpen(host, port)
+                return isHangUp(closed) && TlsProbe.acceptsPlaintext(host, port)
                         ? Optional.of(noTls(address))
                         : Optional.empty();
             if (!encrypted && speaksTls(host, port)) return Optional.of(tlsOnly(address));
@@ -117,7 +117,7 @@ final class ProtocolCheck {
 
     private static boolean speaksTls(String host, int port) {
         try {
-            return !Handshake.certificates(host, port).isEmpty();
+            return !TlsProbe.certificates(host, port).isEmpty();
         } catch (IOException unknown) {
             return false;
         }

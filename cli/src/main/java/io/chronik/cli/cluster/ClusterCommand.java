@@ -1,6 +1,6 @@
 package io.chronik.cli.cluster;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik cluster`.
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             "  chronik cluster status -o json",
             "  chronik cluster health"
         })
-public final class ClusterCommand extends NounCommand {
+public final class ClusterCommand extends CommandGroup {
     public ClusterCommand() {
         super(new ClusterStatus(), new HealthCommand());
     }

@@ -1,6 +1,6 @@
 package io.chronik.cli.cluster;
 
-import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.cli.client.ClientCommand;
@@ -41,7 +41,7 @@ final class ClusterStatus extends ClientCommand {
     }
 
     private static Status status(Admin admin) {
-        Members members = Members.of(admin);
+        ClusterNodes members = ClusterNodes.of(admin);
         Optional<Quorum> quorum = Quorum.of(admin);
         Integer controller = members.controller();
         List<Member> nodes = members.nodes().stream()

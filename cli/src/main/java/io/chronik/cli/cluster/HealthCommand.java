@@ -1,7 +1,7 @@
 package io.chronik.cli.cluster;
 
+import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
-import io.chronik.admin.cluster.Members;
 import io.chronik.admin.cluster.MemoryWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.cli.client.ClientCommand;
@@ -35,7 +35,7 @@ public final class HealthCommand extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        Members members = Members.of(admin);
+        ClusterNodes members = ClusterNodes.of(admin);
         Health health = Health.of(members, PartitionHealth.of(admin), MemoryWarnings.of(admin, members));
         output.show(health, out -> {
             out.println(health.status());

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         description = "Print the script that completes commands, options and names of topics and groups.",
-        subcommands = Names.class,
+        subcommands = NamesCommand.class,
         synopsisSubcommandLabel = "",
         footer = {
             "",
@@ -66,7 +66,7 @@ public final class CompletionCommand implements Callable<Integer> {
         if (shell == null && share == null) {
             throw new ParameterException(spec.commandLine(), "say which shell: bash, zsh or fish");
         }
-        Map<String, List<String>> words = Words.of(commands.get());
+        Map<String, List<String>> words = CompletionWords.of(commands.get());
         if (share != null) {
             write(share, words);
         }

@@ -93,15 +93,15 @@ final class DevCluster implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--dir " + directory + ": " + problem);
         });
         Path home = directory.toAbsolutePath().normalize();
-        DevFile before = DevFile.read(home).orElse(new DevFile(count, List.of()));
+        DevClusterFile before = DevClusterFile.read(home).orElse(new DevClusterFile(count, List.of()));
         if (before.nodes().size() > count) {
             throw new Failure(
                     "the cluster in " + directory + " has " + before.nodes().size()
                             + " nodes; start all of them, or take one out with `chronik node remove`, or use another"
                             + " --dir");
         }
-        DevFile planned = new DevFile(before.founders(), nodes(home, before.nodes()));
-        DevFile started = start(home, planned);
+        DevClusterFile planned = new DevClusterFile(before.founders(), nodes(home, before.nodes()));
+        DevClusterFile started = start(home, planned);
         List<Line> lines =
                 started.nodes().stream().map(node -> line(node, before)).toList();
         output.show(lines, out -> {
@@ -115,7 +115,7 @@ final class DevCluster implements Callable<Integer> {
         return 0;
     }
 
-    private static Line line(DevNode node, DevFile before) {
+    private static Line line(DevNode node, DevClusterFile before) {
         boolean ranBefore = before.running().stream().anyMatch(other -> other.id() == node.id());
         return new Line(
                 node.id(),
@@ -147,13 +147,13 @@ final class DevCluster implements Callable<Integer> {
         return nodes;
     }
 
-    private DevFile start(Path home, DevFile planned) {
+    private DevClusterFile start(Path home, DevClusterFile planned) {
         try {
             Files.createDirectories(home);
         } catch (IOException e) {
             throw new Failure("cannot make " + home + ": " + e.getMessage(), e);
         }
-        DevLaunch launch = new DevLaunch(System.getenv(), sets);
+        DevNodeLauncher launch = new DevNodeLauncher(System.getenv(), sets);
         List<DevNode> nodes = new ArrayList<>();
         List<Starting> starting = new ArrayList<>();
         for (DevNode node : planned.nodes()) {
@@ -167,7 +167,7 @@ final class DevCluster implements Callable<Integer> {
             nodes.add(started);
             starting.add(new Starting(started, process, logged));
         }
-        DevFile file = new DevFile(planned.founders(), nodes);
+        DevClusterFile file = new DevClusterFile(planned.founders(), nodes);
         file.write(home);
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         starting.forEach(one -> awaitReady(one, deadlineNs));
@@ -175,7 +175,7 @@ final class DevCluster implements Callable<Integer> {
     }
 
     /// The first nodes form the cluster together; one that comes later joins them.
-    private static List<String> place(DevNode node, DevFile planned) {
+    private static List<String> place(DevNode node, DevClusterFile planned) {
         List<DevNode> founders = planned.nodes()
                 .subList(0, Math.min(planned.founders(), planned.nodes().size()));
         boolean founds = founders.stream().anyMatch(founder -> founder.id() == node.id());

@@ -1,6 +1,6 @@
 package io.chronik.cli.dev;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik dev`.
@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         name = "dev",
         description = "Run a cluster of several nodes on this machine, to try things out.",
         footer = {"", "Examples:", "  chronik dev cluster 3", "  chronik dev kill 2", "  chronik dev stop"})
-public final class DevCommand extends NounCommand {
+public final class DevCommand extends CommandGroup {
     public DevCommand() {
         super(new DevCluster(), new DevKill(), new DevStop());
     }

@@ -10,13 +10,13 @@ import picocli.CommandLine.Parameters;
         name = "kill",
         description = "Lose a node: kill -9. `chronik dev cluster` brings it back.",
         footer = {"", "Examples:", "  chronik dev kill 2"})
-final class DevKill extends DevEnding {
+final class DevKill extends DevShutdownCommand {
     @Parameters(paramLabel = "ID", arity = "1..*", description = "The nodes.")
     private List<Integer> ids = List.of();
 
     @Override
     public Integer call() {
-        DevFile file = file();
+        DevClusterFile file = file();
         for (int id : ids) {
             if (file.nodes().stream().noneMatch(node -> node.id() == id))
                 throw new Failure(

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
             "  chronik dev stop",
             "  chronik dev stop --dir /tmp/trial --delete",
         })
-final class DevStop extends DevEnding {
+final class DevStop extends DevShutdownCommand {
     @Option(names = "--kill", description = "Do not let them stop cleanly: kill -9.")
     private boolean kill;
 
@@ -28,19 +28,19 @@ final class DevStop extends DevEnding {
 
     @Override
     public Integer call() {
-        DevFile file = file();
+        DevClusterFile file = file();
         end(file, _ -> true, kill);
         if (delete) delete(home(), file);
         return 0;
     }
 
     /// Only what `dev cluster` has made.
-    private static void delete(Path home, DevFile file) {
+    private static void delete(Path home, DevClusterFile file) {
         try {
             for (DevNode node : file.nodes()) {
                 deleteTree(Path.of(node.directory()));
             }
-            Files.deleteIfExists(home.resolve(DevFile.NAME));
+            Files.deleteIfExists(home.resolve(DevClusterFile.NAME));
             try (Stream<Path> rest = Files.list(home)) {
                 if (rest.findAny().isPresent()) {
                     return;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.admin.Json;
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.server.config.HostPort;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         name = "generate",
         description = "Print a file for Grafana, Prometheus, Docker Compose or systemd.",
         footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
-public final class GenerateCommand extends NounCommand {
+public final class GenerateCommand extends CommandGroup {
     public GenerateCommand() {
         super(new Grafana(), new Prometheus(), new Compose(), new Systemd());
     }

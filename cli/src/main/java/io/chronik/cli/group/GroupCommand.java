@@ -1,6 +1,6 @@
 package io.chronik.cli.group;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik group`.
@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
             "  chronik group describe billing",
             "  chronik group reset billing --to start --dry-run",
         })
-public final class GroupCommand extends NounCommand {
+public final class GroupCommand extends CommandGroup {
     public GroupCommand() {
         super(new GroupList(), new GroupDescribe(), new GroupTimeline(), new GroupReset(), new GroupDelete());
     }

@@ -1,6 +1,6 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.Absent;
+import io.chronik.admin.NotFound;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.List;
@@ -25,7 +25,7 @@ final class GroupDelete extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         List<String> groups = names.stream().distinct().toList();
-        ItemResults results = new ItemResults(admin, Absent.Noun.group);
+        ItemResults results = new ItemResults(admin, NotFound.Kind.group);
         if (dryRun) {
             results.awaitAll(groups, admin.describeConsumerGroups(groups).describedGroups(), "would be deleted");
         } else {

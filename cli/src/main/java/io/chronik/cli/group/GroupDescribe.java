@@ -1,9 +1,9 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.admin.Wire;
+import io.chronik.admin.NodeClient;
+import io.chronik.admin.NotFound;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.cli.client.ClientCommand;
@@ -33,16 +33,16 @@ final class GroupDescribe extends ClientCommand {
         boolean failed = false;
         for (String name : names.stream().distinct().toList()) {
             try {
-                found.add(Answers.await(Answers.about(name, answers)));
+                found.add(AdminResults.await(AdminResults.about(name, answers)));
             } catch (Failure e) {
-                if (e.getCause() == null || !Absent.isRefusal(e.getCause())) {
+                if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;
                 }
-                output.complain(Absent.reason(admin, Absent.Noun.group, name, e.getCause()));
+                output.warn(NotFound.reason(admin, NotFound.Kind.group, name, e.getCause()));
                 failed = true;
             }
         }
-        try (Wire wire = new Wire(connection.clientProperties())) {
+        try (NodeClient wire = new NodeClient(connection.clientProperties())) {
             List<GroupDetails> groups = new GroupReader(admin, wire, connection.timeoutMs()).details(found);
             output.show(groups, out -> groups.forEach(group -> print(group, out)));
         }

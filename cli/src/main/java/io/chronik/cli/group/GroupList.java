@@ -1,6 +1,6 @@
 package io.chronik.cli.group;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.NamePattern;
 import io.chronik.cli.output.Table;
@@ -36,7 +36,7 @@ final class GroupList extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         Pattern pattern = NamePattern.of(expression);
-        List<Row> rows = Answers.await(admin.listGroups().all()).stream()
+        List<Row> rows = AdminResults.await(admin.listGroups().all()).stream()
                 .map(Row::of)
                 .filter(row -> pattern.matcher(row.group).matches())
                 .sorted(Comparator.comparing(Row::group))

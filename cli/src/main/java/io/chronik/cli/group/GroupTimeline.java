@@ -1,7 +1,7 @@
 package io.chronik.cli.group;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.Wire;
+import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.cli.client.ClientCommand;
@@ -23,7 +23,7 @@ final class GroupTimeline extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        try (Wire wire = new Wire(connection.clientProperties())) {
+        try (NodeClient wire = new NodeClient(connection.clientProperties())) {
             List<GroupHistory.Event> events = GroupHistory.of(wire, GroupReader.named(admin, group))
                     .orElseThrow(() -> new Failure("the coordinator of group " + group + " keeps no timeline"))
                     .timeline();

@@ -1,7 +1,7 @@
 package io.chronik.cli.member;
 
-import io.chronik.admin.cluster.Emptying;
-import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.Topics;
@@ -24,9 +24,9 @@ final class NodeCheck extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        Members members = Members.of(admin);
+        ClusterNodes members = ClusterNodes.of(admin);
         List<String> reasons = StopCheck.of(admin, members, Topics.all(admin), Quorum.of(admin))
-                .against(Emptying.registered(members, node).id());
+                .reasonsNotToStop(NodeDrainer.registered(members, node).id());
         String text = reasons.isEmpty() ? "is safe to stop" : "is not safe to stop: " + String.join("; ", reasons);
         output.show(new Verdict(node, reasons.isEmpty(), reasons), out -> out.println("node " + node + " " + text));
         return reasons.isEmpty() ? 0 : 1;

@@ -1,6 +1,6 @@
 package io.chronik.cli.member;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik node`.
@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         name = "node",
         description = "See the nodes, move data away from one, take one out, and change who votes on metadata.",
         footer = {"", "Examples:", "  chronik node list", "  chronik node drain 3", "  chronik node remove 3"})
-public final class NodeCommand extends NounCommand {
+public final class NodeCommand extends CommandGroup {
     public NodeCommand() {
         super(new NodeList(), new NodeCheck(), new NodeDrain(), new NodeRemove(), new AddVoter(), new RemoveVoter());
     }

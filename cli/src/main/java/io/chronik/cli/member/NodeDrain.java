@@ -1,9 +1,9 @@
 package io.chronik.cli.member;
 
-import io.chronik.admin.cluster.Draining;
-import io.chronik.admin.cluster.Emptying;
-import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.DrainSetting;
 import io.chronik.admin.cluster.MovePlan;
+import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.cli.client.ClientCommand;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -38,16 +38,16 @@ final class NodeDrain extends ClientCommand {
     private boolean dryRun;
 
     @Mixin
-    private final Waiting waiting = new Waiting();
+    private final WaitOptions waiting = new WaitOptions();
 
     @Override
     protected int run(Admin admin) {
-        Members members = Members.of(admin);
-        Node target = Emptying.registered(members, node);
+        ClusterNodes members = ClusterNodes.of(admin);
+        Node target = NodeDrainer.registered(members, node);
         if (cancel) {
             return cancel(admin, target);
         }
-        Emptying emptying = new Emptying(admin, node);
+        NodeDrainer emptying = new NodeDrainer(admin, node);
         MovePlan plan = emptying.plan(members);
         if (dryRun) {
             return show("would be drained", plan);
@@ -64,7 +64,7 @@ final class NodeDrain extends ClientCommand {
     }
 
     private int cancel(Admin admin, Node target) {
-        Draining.cancel(admin, target);
+        DrainSetting.cancel(admin, target);
         output.show(new Drained(node, "active", 0, List.of()), out -> out.println("node " + node + " takes replicas"));
         return 0;
     }

@@ -1,6 +1,6 @@
 package io.chronik.cli.member;
 
-import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.NodeStatus;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.Topics;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 final class NodeList extends ClientCommand {
     @Override
     protected int run(Admin admin) {
-        List<NodeStatus> rows = NodeStatus.all(admin, Members.of(admin), Topics.all(admin), Quorum.of(admin));
+        List<NodeStatus> rows = NodeStatus.all(admin, ClusterNodes.of(admin), Topics.all(admin), Quorum.of(admin));
         output.show(rows, out -> {
             Table table = new Table("ID", "HOST", "PORT", "RACK", "STATE", "REPLICAS", "IN-SYNC", "LEADERS", "QUORUM");
             rows.forEach(row -> table.row(

@@ -1,11 +1,11 @@
 package io.chronik.cli.member;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.admin.cluster.Emptying;
-import io.chronik.admin.cluster.Members;
-import io.chronik.admin.cluster.MinInSync;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.MinIsr;
 import io.chronik.admin.cluster.MovePlan;
+import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.cli.client.ClientCommand;
 import java.util.List;
 import java.util.Map;
@@ -40,16 +40,16 @@ final class NodeRemove extends ClientCommand {
     private boolean dryRun;
 
     @Mixin
-    private final Waiting waiting = new Waiting();
+    private final WaitOptions waiting = new WaitOptions();
 
     @Override
     protected int run(Admin admin) {
-        Members members = Members.of(admin);
-        Node target = Emptying.registered(members, node);
-        Emptying emptying = new Emptying(admin, node);
+        ClusterNodes members = ClusterNodes.of(admin);
+        Node target = NodeDrainer.registered(members, node);
+        NodeDrainer emptying = new NodeDrainer(admin, node);
         MovePlan plan = emptying.plan(members);
-        Map<String, Integer> minInSync = MinInSync.of(admin, plan.shrinkingTopics());
-        List<String> refused = plan.refused(topic -> minInSync.getOrDefault(topic, 1));
+        Map<String, Integer> minInSync = MinIsr.of(admin, plan.shrinkingTopics());
+        List<String> refused = plan.topicsBelowMinIsr(topic -> minInSync.getOrDefault(topic, 1));
         if (!refused.isEmpty()) {
             throw new Failure(
                     "without node " + node + " these topics would have too few replicas in sync for acks=all: "
@@ -67,13 +67,13 @@ final class NodeRemove extends ClientCommand {
         waiting.until("emptying node " + node, output, () -> emptying.progress(0));
         Voters.remove(admin, node, true);
         waiting.until("removing node " + node, output, () -> stillThere(admin));
-        Answers.await(admin.unregisterBroker(node).all());
+        AdminResults.await(admin.unregisterBroker(node).all());
         return show("removed", plan);
     }
 
     /// A node that lives would register again.
     private @Nullable String stillThere(Admin admin) {
-        boolean alive = Members.of(admin).active().stream().anyMatch(member -> member.id() == node);
+        boolean alive = ClusterNodes.of(admin).active().stream().anyMatch(member -> member.id() == node);
         return alive ? "node " + node + " holds nothing any more: stop its process now" : null;
     }
 

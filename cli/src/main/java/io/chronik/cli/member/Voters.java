@@ -1,9 +1,9 @@
 package io.chronik.cli.member;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.admin.cluster.Emptying;
-import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.NodeDrainer;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,12 +30,12 @@ final class Voters {
 
     /// Makes an observer a voter. `address` is needed when the cluster does not know where it listens internally.
     static void add(Admin admin, int node, Optional<RaftVoterEndpoint> address) {
-        QuorumInfo quorum = Answers.await(admin.describeMetadataQuorum().quorumInfo());
+        QuorumInfo quorum = AdminResults.await(admin.describeMetadataQuorum().quorumInfo());
         if (has(quorum.voters(), node)) {
             throw new Failure("node " + node + " is a voter already");
         }
         Uuid directory = directory(quorum.observers(), node).orElseThrow(() -> {
-            Emptying.registered(Members.of(admin), node);
+            NodeDrainer.registered(ClusterNodes.of(admin), node);
             return new Failure("node " + node + " does not follow the metadata; is it running?");
         });
         Set<RaftVoterEndpoint> endpoints = address.map(Set::of).orElseGet(() -> known(quorum, node));
@@ -44,13 +44,13 @@ final class Voters {
 
     /// With `ifAny` a node that is no voter is left alone.
     static void remove(Admin admin, int node, boolean ifAny) {
-        QuorumInfo quorum = Answers.await(admin.describeMetadataQuorum().quorumInfo());
+        QuorumInfo quorum = AdminResults.await(admin.describeMetadataQuorum().quorumInfo());
         Optional<Uuid> directory = directory(quorum.voters(), node);
         if (directory.isEmpty()) {
             if (ifAny) {
                 return;
             }
-            Emptying.registered(Members.of(admin), node);
+            NodeDrainer.registered(ClusterNodes.of(admin), node);
             throw new Failure("node " + node + " is not a voter");
         }
         if (quorum.voters().size() == 1) {
@@ -88,7 +88,7 @@ final class Voters {
                     return;
                 }
                 if (!(cause instanceof RetriableException) || System.nanoTime() > deadlineNs) {
-                    throw new Failure(Answers.reason(cause), cause);
+                    throw new Failure(AdminResults.reason(cause), cause);
                 }
                 pause();
             } catch (InterruptedException e) {

@@ -1,6 +1,6 @@
 package io.chronik.cli.metadata;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik metadata`.
@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         name = "metadata",
         description = "Look into a node's metadata log.",
         footer = {"", "Examples:", "  chronik metadata dump chronik-data | jq .command"})
-public final class MetadataCommand extends NounCommand {
+public final class MetadataCommand extends CommandGroup {
     public MetadataCommand() {
         super(new MetadataDump());
     }

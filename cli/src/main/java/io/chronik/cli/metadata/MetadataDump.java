@@ -3,7 +3,7 @@ package io.chronik.cli.metadata;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.cli.output.HelpOption;
-import io.chronik.cli.segment.BatchScanner;
+import io.chronik.cli.segment.SegmentFileScanner;
 import io.chronik.metadata.CommandCodec;
 import io.chronik.metadata.MalformedCommand;
 import java.io.IOException;
@@ -106,11 +106,11 @@ final class MetadataDump implements Callable<Integer> {
         try (FileChannel file = FileChannel.open(path)) {
             // A snapshot counts its own records from 0; a segment begins at the offset in its name.
             long base = name.endsWith(".log") ? Long.parseLong(name.substring(0, name.indexOf('.'))) : 0;
-            BatchScanner scanner = new BatchScanner(file, base);
-            for (Optional<BatchScanner.Finding> next = scanner.next(); next.isPresent(); next = scanner.next()) {
+            SegmentFileScanner scanner = new SegmentFileScanner(file, base);
+            for (Optional<SegmentFileScanner.Finding> next = scanner.next(); next.isPresent(); next = scanner.next()) {
                 switch (next.get()) {
-                    case BatchScanner.Intact found -> intact &= batch(name, found.batch(), out);
-                    case BatchScanner.Damage(long position, String reason) -> {
+                    case SegmentFileScanner.Intact found -> intact &= batch(name, found.batch(), out);
+                    case SegmentFileScanner.Damage(long position, String reason) -> {
                         intact = false;
                         Map<String, Object> line = new LinkedHashMap<>();
                         line.put("file", name);
@@ -118,7 +118,7 @@ final class MetadataDump implements Callable<Integer> {
                         line.put("damage", reason);
                         out.println(Json.line(line));
                     }
-                    case BatchScanner.ZeroTail _ -> {}
+                    case SegmentFileScanner.ZeroTail _ -> {}
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.chronik.cli.node;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.Version;
 import io.chronik.cli.seed.Demo;
@@ -107,7 +107,7 @@ public final class NodeProcess {
         try {
             if (prepared != null) prepared.run();
         } catch (RuntimeException e) {
-            out.println("The demo has ended: " + Answers.reason(e));
+            out.println("The demo has ended: " + AdminResults.reason(e));
             out.flush();
         }
     }

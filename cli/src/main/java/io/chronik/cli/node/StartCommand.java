@@ -158,7 +158,7 @@ public final class StartCommand implements Callable<Integer> {
         Path file = seed.getValue();
         if (file == null && !environment.containsKey(Seed.VARIABLE)) return _ -> {};
         Seed read = Seed.read(file, environment);
-        return node -> read.plant(node.clientProperties());
+        return node -> read.apply(node.clientProperties());
     }
 
     /// Before the first event: logback asks for these when it starts.

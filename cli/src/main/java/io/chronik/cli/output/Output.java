@@ -31,7 +31,7 @@ public final class Output {
     private Format format = Format.text;
 
     @Option(names = "--debug", description = "Print stack traces of failures and the Kafka client's warnings.")
-    @SuppressWarnings("unused") // ErrorLine looks for it in the arguments
+    @SuppressWarnings("unused") // ErrorReporter looks for it in the arguments
     private boolean debug;
 
     public PrintWriter out() {
@@ -53,7 +53,7 @@ public final class Output {
     }
 
     /// Says on stderr what is wrong with one of several things, while the command goes on with the others.
-    public void complain(String reason) {
+    public void warn(String reason) {
         err().println("chronik: " + OneLine.of(reason));
         err().flush();
     }

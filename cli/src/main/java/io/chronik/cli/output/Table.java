@@ -31,7 +31,7 @@ public final class Table {
         int[] widths = new int[columnCount];
         for (List<String> line : lines) {
             for (int i = 0; i < columnCount; i++) {
-                widths[i] = Math.max(widths[i], Visible.columns(line.get(i)));
+                widths[i] = Math.max(widths[i], TerminalEscapes.columns(line.get(i)));
             }
         }
         for (List<String> line : lines) {
@@ -44,7 +44,8 @@ public final class Table {
         for (int i = 0; i < widths.length; i++) {
             text.append(line.get(i));
             if (i < widths.length - 1) {
-                text.repeat(' ', widths[i] - Visible.columns(line.get(i))).append(GAP);
+                text.repeat(' ', widths[i] - TerminalEscapes.columns(line.get(i)))
+                        .append(GAP);
             }
         }
         return text.toString();

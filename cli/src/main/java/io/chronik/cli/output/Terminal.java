@@ -32,7 +32,7 @@ public enum Terminal {
     /// Buffered: flush it.
     public OutputStream stream() {
         OutputStream raw = rawStream();
-        return isTerminal() ? new VisibleStream(raw) : raw;
+        return isTerminal() ? new EscapingStream(raw) : raw;
     }
 
     /// For text.

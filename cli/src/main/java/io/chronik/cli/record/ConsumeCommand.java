@@ -6,7 +6,7 @@ import io.chronik.admin.StartPoint;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.Filter;
 import io.chronik.admin.record.FilterHint;
-import io.chronik.cli.client.Connection;
+import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.OneLine;
@@ -67,7 +67,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private final Connection connection = new Connection();
+    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
     @SuppressWarnings("unused") // read by picocli
@@ -149,7 +149,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     private @Nullable String template;
 
     @Option(names = "--debug", description = "Print stack traces of failures and the Kafka client's warnings.")
-    @SuppressWarnings("unused") // ErrorLine looks for it in the arguments
+    @SuppressWarnings("unused") // ErrorReporter looks for it in the arguments
     private boolean debug;
 
     @Override
@@ -166,7 +166,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             Offsets offsets =
                     new Offsets(admin, IsolationLevel.valueOf(isolation.name().toUpperCase(Locale.ROOT)));
             // The ends are read first: what is behind them when the command starts will be printed.
-            EndWatch ends = exitAtEnd ? EndWatch.at(offsets.ends(selected)) : EndWatch.never();
+            EndOffsetTracker ends = exitAtEnd ? EndOffsetTracker.at(offsets.ends(selected)) : EndOffsetTracker.never();
             try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties)) {
                 ConsumeLoop loop = new ConsumeLoop(consumer, selection, printer, ends, count);
                 if (group == null) {

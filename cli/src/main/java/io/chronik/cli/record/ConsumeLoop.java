@@ -1,6 +1,6 @@
 package io.chronik.cli.record;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +27,7 @@ final class ConsumeLoop {
     private final Consumer<byte[], byte[]> consumer;
     private final RecordSelection selection;
     private final RecordPrinter printer;
-    private final EndWatch ends;
+    private final EndOffsetTracker ends;
     private final long limit;
     private long printed;
     private boolean outputClosed;
@@ -37,7 +37,7 @@ final class ConsumeLoop {
             Consumer<byte[], byte[]> consumer,
             RecordSelection selection,
             RecordPrinter printer,
-            EndWatch ends,
+            EndOffsetTracker ends,
             long limit) {
         this.consumer = consumer;
         this.selection = selection;
@@ -72,7 +72,7 @@ final class ConsumeLoop {
         } catch (WakeupException e) {
             // Told to stop: what was printed is committed, the rest is for the next run.
         } catch (KafkaException e) {
-            throw new Failure(Answers.reason(e), e);
+            throw new Failure(AdminResults.reason(e), e);
         } finally {
             close(commits);
             left.countDown();

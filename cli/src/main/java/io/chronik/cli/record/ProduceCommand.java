@@ -3,7 +3,7 @@ package io.chronik.cli.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
-import io.chronik.cli.client.Connection;
+import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Terminal;
@@ -57,7 +57,7 @@ public final class ProduceCommand implements Callable<Integer> {
     private static final int MAX_REQUEST_BYTES = 64 * 1024 * 1024;
 
     @Mixin
-    private final Connection connection = new Connection();
+    private final ConnectionOptions connection = new ConnectionOptions();
 
     @Mixin
     private final Output output = new Output();
@@ -155,7 +155,7 @@ public final class ProduceCommand implements Callable<Integer> {
         }
         report.firstFailure().ifPresent(failure -> {
             throw new Failure(report.failed() + " of " + (report.failed() + report.acknowledged()) + " records failed: "
-                    + new Refusal(connection).reason(failure.record(), failure.error()));
+                    + new ProduceErrors(connection).reason(failure.record(), failure.error()));
         });
         return 0;
     }
@@ -182,7 +182,7 @@ public final class ProduceCommand implements Callable<Integer> {
     private static void send(
             Producer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record, ProduceReport report) {
         try {
-            var _ = producer.send(record, (metadata, error) -> report.onAnswer(record, metadata, error));
+            var _ = producer.send(record, (metadata, error) -> report.onCompletion(record, metadata, error));
         } catch (RuntimeException e) {
             report.onFailure(record, e);
         }

@@ -37,7 +37,7 @@ final class ProduceReport {
     }
 
     /// Exactly one of the two is meant: with an `error` the metadata has no offset.
-    synchronized void onAnswer(
+    synchronized void onCompletion(
             ProducerRecord<byte[], byte[]> record, RecordMetadata metadata, @Nullable Exception error) {
         if (error == null) {
             acknowledged++;

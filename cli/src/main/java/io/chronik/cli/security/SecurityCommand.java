@@ -1,6 +1,6 @@
 package io.chronik.cli.security;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.security.acl.AclCommand;
 import io.chronik.cli.security.acl.CanCommand;
 import io.chronik.cli.security.check.CheckCommand;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
             "  chronik security can ann write topic:orders",
             "  chronik security check",
         })
-public final class SecurityCommand extends NounCommand {
+public final class SecurityCommand extends CommandGroup {
     public SecurityCommand() {
         super(
                 new InitCommand(),

@@ -1,6 +1,6 @@
 package io.chronik.cli.seed;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// A [Shop] at work: ten orders a second, a group that keeps up with them, and one that falls behind.
+/// A [DemoShop] at work: ten orders a second, a group that keeps up with them, and one that falls behind.
 public final class Demo {
     public static final String WHAT =
             "demo-orders, demo-payments and demo-customers get records; the group demo-billing falls behind";
@@ -31,7 +31,7 @@ public final class Demo {
     private static final int SALES_PER_BILL = 2;
 
     private final Map<String, Object> properties;
-    private final Shop shop = new Shop(new Random());
+    private final DemoShop shop = new DemoShop(new Random());
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
@@ -45,9 +45,9 @@ public final class Demo {
         Map<String, String> hour = Map.of("retention.ms", "3600000", "segment.ms", "600000");
         try (Admin admin = Admin.create(properties);
                 var producer = producer()) {
-            Seed.create(admin, topic(Shop.CUSTOMERS, 1, Map.of("cleanup.policy", "compact")));
-            Seed.create(admin, topic(Shop.PAYMENTS, 3, hour));
-            if (!Seed.create(admin, topic(Shop.ORDERS, 3, hour))) return;
+            Seed.create(admin, topic(DemoShop.CUSTOMERS, 1, Map.of("cleanup.policy", "compact")));
+            Seed.create(admin, topic(DemoShop.PAYMENTS, 3, hour));
+            if (!Seed.create(admin, topic(DemoShop.ORDERS, 3, hour))) return;
             long beginMs = System.currentTimeMillis() - PAST_SALES * SALE_MS;
             List<ProducerRecord<String, String>> past = new ArrayList<>(shop.customers(beginMs));
             for (int sale = 0; sale < PAST_SALES; sale++) past.addAll(shop.sale(beginMs + sale * SALE_MS));
@@ -85,7 +85,7 @@ public final class Demo {
     }
 
     private static void send(KafkaProducer<String, String> producer, List<ProducerRecord<String, String>> records) {
-        records.stream().map(producer::send).toList().forEach(Answers::await);
+        records.stream().map(producer::send).toList().forEach(AdminResults::await);
     }
 
     private KafkaProducer<String, String> producer() {
@@ -109,7 +109,7 @@ public final class Demo {
                 "max.partition.fetch.bytes",
                 16_384));
         var consumer = new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer());
-        consumer.subscribe(List.of(Shop.ORDERS));
+        consumer.subscribe(List.of(DemoShop.ORDERS));
         return consumer;
     }
 }

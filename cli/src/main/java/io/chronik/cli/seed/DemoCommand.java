@@ -27,7 +27,7 @@ public final class DemoCommand extends ClientCommand {
     protected int run(Admin admin) {
         Demo demo = new Demo(connection.clientProperties());
         demo.prepare();
-        List<String> topics = List.of(Shop.ORDERS, Shop.PAYMENTS, Shop.CUSTOMERS);
+        List<String> topics = List.of(DemoShop.ORDERS, DemoShop.PAYMENTS, DemoShop.CUSTOMERS);
         output.show(
                 Map.of("topics", topics),
                 out -> out.println(

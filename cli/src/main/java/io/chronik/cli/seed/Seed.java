@@ -2,7 +2,7 @@ package io.chronik.cli.seed;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.admin.JsonObject;
@@ -129,9 +129,9 @@ public final class Seed {
     }
 
     /// `properties` are those of a client.
-    public void plant(Map<String, Object> properties) {
+    public void apply(Map<String, Object> properties) {
         try (Admin admin = Admin.create(properties)) {
-            Set<String> existing = Answers.await(admin.listTopics().names());
+            Set<String> existing = AdminResults.await(admin.listTopics().names());
             for (NewTopic topic : topics.values()) {
                 if (!existing.contains(topic.name()))
                     at("seed of topic " + topic.name(), () -> {
@@ -146,7 +146,7 @@ public final class Seed {
         long endNs = System.nanoTime() + FOR_OTHER_NODES.toNanos();
         while (true) {
             try {
-                Answers.await(admin.createTopics(List.of(topic)).all());
+                AdminResults.await(admin.createTopics(List.of(topic)).all());
                 return true;
             } catch (Failure e) {
                 if (e.getCause() instanceof TopicExistsException) return false;
@@ -173,7 +173,7 @@ public final class Seed {
                             Utils.toNullableArray(each.record().value()),
                             List.of(each.record().headers()))))
                     .toList()
-                    .forEach(Answers::await);
+                    .forEach(AdminResults::await);
         } catch (Failure refused) {
             throw new Failure(
                     refused.getMessage() + " (the topic stays as it is; delete it to have it seeded again)", refused);

@@ -1,6 +1,6 @@
 package io.chronik.cli.segment;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik log`.
@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
         name = "log",
         description = "Look into the files of a partition.",
         footer = {"", "Examples:", "  chronik log dump chronik-data/*/00000000000000000000.log"})
-public final class LogCommand extends NounCommand {
+public final class LogCommand extends CommandGroup {
     public LogCommand() {
         super(new LogDump());
     }

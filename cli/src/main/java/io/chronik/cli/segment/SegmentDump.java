@@ -55,8 +55,8 @@ final class SegmentDump {
             if (!output.isJson()) {
                 heading();
             }
-            BatchScanner scanner = new BatchScanner(channel, SegmentName.baseOffset(file));
-            for (Optional<BatchScanner.Finding> next = scanner.next(); next.isPresent(); next = scanner.next()) {
+            SegmentFileScanner scanner = new SegmentFileScanner(channel, SegmentName.baseOffset(file));
+            for (Optional<SegmentFileScanner.Finding> next = scanner.next(); next.isPresent(); next = scanner.next()) {
                 show(next.get());
             }
             sum(channel.size());
@@ -80,14 +80,14 @@ final class SegmentDump {
                         "FLAGS"));
     }
 
-    private void show(BatchScanner.Finding finding) {
+    private void show(SegmentFileScanner.Finding finding) {
         switch (finding) {
-            case BatchScanner.Intact(long position, RecordBatch batch) -> showBatch(position, batch);
-            case BatchScanner.Damage(long position, String reason) -> {
+            case SegmentFileScanner.Intact(long position, RecordBatch batch) -> showBatch(position, batch);
+            case SegmentFileScanner.Damage(long position, String reason) -> {
                 intact = false;
                 problem("damaged at position " + position + ": " + reason, position);
             }
-            case BatchScanner.ZeroTail(long position, long sizeBytes) -> {
+            case SegmentFileScanner.ZeroTail(long position, long sizeBytes) -> {
                 if (output.isJson()) {
                     line(Map.of("type", "zeros", "position", position, "sizeBytes", sizeBytes));
                 } else {

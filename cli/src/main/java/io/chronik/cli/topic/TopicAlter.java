@@ -1,7 +1,7 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.NotFound;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class TopicAlter extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         List<String> topics = TopicSelection.names(admin, names, regex, false);
-        ItemResults results = new ItemResults(admin, Absent.Noun.topic);
+        ItemResults results = new ItemResults(admin, NotFound.Kind.topic);
         List<String> altered = alterConfigs(admin, topics, results);
         if (partitions != null) {
             addPartitions(admin, altered, partitions, results);
@@ -98,8 +98,8 @@ final class TopicAlter extends ClientCommand {
         List<String> altered = new ArrayList<>();
         for (String topic : topics) {
             if (partitions == null) {
-                results.await(topic, Answers.about(resource(topic), answers), statusWhenOk());
-            } else if (results.succeeds(topic, Answers.about(resource(topic), answers))) {
+                results.await(topic, AdminResults.about(resource(topic), answers), statusWhenOk());
+            } else if (results.succeeds(topic, AdminResults.about(resource(topic), answers))) {
                 altered.add(topic);
             }
         }

@@ -1,6 +1,6 @@
 package io.chronik.cli.topic;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik topic`.
@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
             "  chronik topic create orders -p 6",
             "  chronik topic describe orders",
         })
-public final class TopicCommand extends NounCommand {
+public final class TopicCommand extends CommandGroup {
     public TopicCommand() {
         super(new TopicCreate(), new TopicList(), new TopicDescribe(), new TopicAlter(), new TopicDelete());
     }

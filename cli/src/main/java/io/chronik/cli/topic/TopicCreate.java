@@ -1,7 +1,7 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.NotFound;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.LinkedHashMap;
@@ -64,12 +64,12 @@ final class TopicCreate extends ClientCommand {
                 .toList();
         var answers = admin.createTopics(topics, new CreateTopicsOptions().validateOnly(dryRun))
                 .values();
-        ItemResults results = new ItemResults(admin, Absent.Noun.topic);
+        ItemResults results = new ItemResults(admin, NotFound.Kind.topic);
         for (NewTopic topic : topics) {
-            results.await(topic.name(), Answers.about(topic.name(), answers), dryRun ? "would be created" : "ok");
+            results.await(topic.name(), AdminResults.about(topic.name(), answers), dryRun ? "would be created" : "ok");
         }
         if (ifNotExists) {
-            results.forgive("TOPIC_ALREADY_EXISTS", "exists");
+            results.treatAsSuccess("TOPIC_ALREADY_EXISTS", "exists");
         }
         return results.show(output);
     }

@@ -1,6 +1,6 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Absent;
+import io.chronik.admin.NotFound;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.List;
@@ -35,7 +35,7 @@ final class TopicDelete extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         List<String> topics = TopicSelection.names(admin, names, regex, false);
-        ItemResults results = new ItemResults(admin, Absent.Noun.topic);
+        ItemResults results = new ItemResults(admin, NotFound.Kind.topic);
         if (dryRun) {
             results.awaitAll(topics, admin.describeTopics(topics).topicNameValues(), "would be deleted");
         } else {

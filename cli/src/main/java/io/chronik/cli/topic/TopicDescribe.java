@@ -1,9 +1,9 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
+import io.chronik.admin.NotFound;
 import io.chronik.admin.cluster.TopicDetails;
 import io.chronik.cli.client.ClientCommand;
 import java.util.ArrayList;
@@ -60,13 +60,13 @@ final class TopicDescribe extends ClientCommand {
         boolean failed = false;
         for (String topic : topics) {
             try {
-                TopicDescription description = Answers.await(Answers.about(topic, answers));
+                TopicDescription description = AdminResults.await(AdminResults.about(topic, answers));
                 found.add(TopicDetails.of(admin, description));
             } catch (Failure e) {
-                if (e.getCause() == null || !Absent.isRefusal(e.getCause())) {
+                if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;
                 }
-                output.complain(Absent.reason(admin, Absent.Noun.topic, topic, e.getCause()));
+                output.warn(NotFound.reason(admin, NotFound.Kind.topic, topic, e.getCause()));
                 failed = true;
             }
         }

@@ -1,6 +1,6 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.output.Table;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ final class TopicList extends ClientCommand {
                 .map(TopicListing::name)
                 .filter(name -> TopicSelection.matches(patterns, name))
                 .toList();
-        List<Row> rows = Answers.await(admin.describeTopics(names).allTopicNames()).values().stream()
+        List<Row> rows = AdminResults.await(admin.describeTopics(names).allTopicNames()).values().stream()
                 .map(Row::of)
                 .sorted(Comparator.comparing(Row::name))
                 .toList();

@@ -1,6 +1,6 @@
 package io.chronik.cli.topic;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.cli.client.NamePattern;
 import java.util.Collection;
@@ -33,7 +33,7 @@ final class TopicSelection {
     }
 
     static Collection<TopicListing> listings(Admin admin, boolean internal) {
-        return Answers.await(
+        return AdminResults.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(internal)).listings());
     }
 

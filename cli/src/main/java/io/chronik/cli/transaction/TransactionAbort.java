@@ -1,10 +1,10 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
-import io.chronik.admin.transaction.Aborting;
-import io.chronik.admin.transaction.Place;
-import io.chronik.admin.transaction.State;
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.NotFound;
+import io.chronik.admin.transaction.TransactionAborter;
+import io.chronik.admin.transaction.TransactionStart;
+import io.chronik.admin.transaction.TransactionStatus;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.client.ItemResults;
@@ -41,10 +41,10 @@ final class TransactionAbort extends ClientCommand {
 
     @Option(
             names = "--hanging",
-            paramLabel = Place.SYNTAX,
-            converter = Converters.ToPlace.class,
+            paramLabel = TransactionStart.SYNTAX,
+            converter = Converters.ToTransactionStart.class,
             description = "A hanging transaction, by the offset at which it begins in a partition; can be repeated.")
-    private List<Place> places = List.of();
+    private List<TransactionStart> places = List.of();
 
     @Option(names = "--dry-run", description = "Show which transactions would be aborted, and change nothing.")
     private boolean dryRun;
@@ -53,25 +53,29 @@ final class TransactionAbort extends ClientCommand {
     protected void checkUsage() {
         if (ids.isEmpty() && places.isEmpty()) {
             throw new ParameterException(
-                    spec.commandLine(), "say which: a transactional id, or --hanging " + Place.SYNTAX);
+                    spec.commandLine(), "say which: a transactional id, or --hanging " + TransactionStart.SYNTAX);
         }
     }
 
     @Override
     protected int run(Admin admin) {
-        Aborting aborting = new Aborting(admin, connection.timeoutMs(), dryRun);
+        TransactionAborter aborting = new TransactionAborter(admin, connection.timeoutMs(), dryRun);
         aborting.checkPartitions(places);
-        ItemResults results = new ItemResults(admin, Absent.Noun.transaction);
+        ItemResults results = new ItemResults(admin, NotFound.Kind.transaction);
         var described = admin.describeTransactions(ids);
         for (String id : ids.stream().distinct().toList()) {
             KafkaFuture<TransactionDescription> answer = described.description(id);
             // An unknown id would be made by fencing it.
             if (results.succeeds(id, answer)) {
                 results.await(
-                        id, aborting.byId(id, State.of(Answers.await(answer).state())), done());
+                        id,
+                        aborting.byId(
+                                id,
+                                TransactionStatus.of(AdminResults.await(answer).state())),
+                        done());
             }
         }
-        for (Place place : places.stream().distinct().toList()) {
+        for (TransactionStart place : places.stream().distinct().toList()) {
             results.await(place.toString(), aborting.hanging(place), done());
         }
         return results.show(output);

@@ -1,6 +1,6 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik transactions`.
@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
             "  chronik transactions describe billing-1",
             "  chronik transactions abort billing-1 --dry-run",
         })
-public final class TransactionCommand extends NounCommand {
+public final class TransactionCommand extends CommandGroup {
     public TransactionCommand() {
         super(new TransactionList(), new TransactionDescribe(), new TransactionAbort());
     }

@@ -1,9 +1,9 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.admin.transaction.OpenWrites;
+import io.chronik.admin.NotFound;
+import io.chronik.admin.transaction.PartitionTransactions;
 import io.chronik.cli.client.ClientCommand;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,18 +30,19 @@ final class TransactionDescribe extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        OpenWrites writes = OpenWrites.everywhere(admin);
+        PartitionTransactions writes = PartitionTransactions.everywhere(admin);
         var answers = admin.describeTransactions(ids);
         List<TransactionDetails> found = new ArrayList<>();
         boolean failed = false;
         for (String id : ids.stream().distinct().toList()) {
             try {
-                found.add(TransactionDetails.of(id, Answers.await(answers.description(id)), writes, Instant.now()));
+                found.add(
+                        TransactionDetails.of(id, AdminResults.await(answers.description(id)), writes, Instant.now()));
             } catch (Failure e) {
-                if (e.getCause() == null || !Absent.isRefusal(e.getCause())) {
+                if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;
                 }
-                output.complain(Absent.reason(admin, Absent.Noun.transaction, id, e.getCause()));
+                output.warn(NotFound.reason(admin, NotFound.Kind.transaction, id, e.getCause()));
                 failed = true;
             }
         }

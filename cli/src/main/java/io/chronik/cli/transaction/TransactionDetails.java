@@ -1,10 +1,10 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.Span;
+import io.chronik.admin.DurationText;
+import io.chronik.admin.transaction.BlockedPartition;
 import io.chronik.admin.transaction.ListedTransaction;
-import io.chronik.admin.transaction.OpenWrites;
-import io.chronik.admin.transaction.Part;
-import io.chronik.admin.transaction.State;
+import io.chronik.admin.transaction.PartitionTransactions;
+import io.chronik.admin.transaction.TransactionStatus;
 import io.chronik.cli.output.Fields;
 import io.chronik.cli.output.Table;
 import java.io.PrintWriter;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Everything that `chronik transactions describe` says about one. `since` and `ageMs` are null when it is not open.
 record TransactionDetails(
         String transactionalId,
-        State state,
+        TransactionStatus state,
         int coordinatorId,
         long producerId,
         int producerEpoch,
@@ -25,23 +25,24 @@ record TransactionDetails(
         @Nullable Instant since,
         @Nullable Long ageMs,
         long blockedRecords,
-        List<Part> partitions) {
+        List<BlockedPartition> partitions) {
     /// Of a transaction that ends only when an outer one does (KIP-939).
     private static final long NO_TIMEOUT = Integer.MAX_VALUE;
 
-    static TransactionDetails of(String id, TransactionDescription transaction, OpenWrites writes, Instant now) {
+    static TransactionDetails of(
+            String id, TransactionDescription transaction, PartitionTransactions writes, Instant now) {
         Instant since = ListedTransaction.openSince(transaction);
-        List<Part> parts = Part.of(writes, transaction);
+        List<BlockedPartition> parts = BlockedPartition.of(writes, transaction);
         return new TransactionDetails(
                 id,
-                State.of(transaction.state()),
+                TransactionStatus.of(transaction.state()),
                 transaction.coordinatorId(),
                 transaction.producerId(),
                 transaction.producerEpoch(),
                 transaction.transactionTimeoutMs(),
                 since,
                 ListedTransaction.ageMs(since, now),
-                Part.blocked(parts),
+                BlockedPartition.blocked(parts),
                 parts);
     }
 
@@ -52,9 +53,9 @@ record TransactionDetails(
         fields.print("COORDINATOR", coordinatorId);
         fields.print("PRODUCER-ID", producerId);
         fields.print("PRODUCER-EPOCH", producerEpoch);
-        fields.print("TIMEOUT", timeoutMs == NO_TIMEOUT ? "none" : Span.text(Duration.ofMillis(timeoutMs)));
+        fields.print("TIMEOUT", timeoutMs == NO_TIMEOUT ? "none" : DurationText.text(Duration.ofMillis(timeoutMs)));
         fields.print("SINCE", since);
-        fields.print("AGE", ageMs == null ? null : Span.text(Duration.ofMillis(ageMs)));
+        fields.print("AGE", ageMs == null ? null : DurationText.text(Duration.ofMillis(ageMs)));
         fields.print("BLOCKED-RECORDS", blockedRecords);
         if (!partitions.isEmpty()) {
             out.println();

@@ -1,9 +1,9 @@
 package io.chronik.cli.transaction;
 
-import io.chronik.admin.Span;
+import io.chronik.admin.DurationText;
+import io.chronik.admin.transaction.BlockedPartition;
 import io.chronik.admin.transaction.ListedTransaction;
-import io.chronik.admin.transaction.Part;
-import io.chronik.admin.transaction.State;
+import io.chronik.admin.transaction.TransactionStatus;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.client.NamePattern;
@@ -47,12 +47,12 @@ final class TransactionList extends ClientCommand {
             split = ",",
             paramLabel = "ongoing|preparecommit|prepareabort|hanging|completecommit|completeabort|empty",
             description = "Only those in this state; can be repeated.")
-    private List<State> states = List.of();
+    private List<TransactionStatus> states = List.of();
 
     @Option(
             names = "--older-than",
             paramLabel = "TIME",
-            converter = Converters.ToSpan.class,
+            converter = Converters.ToDuration.class,
             description = "Only those that are open for longer, as 90s, 5m or 1h.")
     private @Nullable Duration olderThan;
 
@@ -77,15 +77,17 @@ final class TransactionList extends ClientCommand {
                 each.state(),
                 each.producerId(),
                 each.since(),
-                each.ageMs() == null ? null : Span.text(Duration.ofMillis(each.ageMs())),
+                each.ageMs() == null ? null : DurationText.text(Duration.ofMillis(each.ageMs())),
                 each.blockedRecords(),
                 text(each.partitions())));
         return table;
     }
 
-    private static String text(List<Part> partitions) {
-        String first =
-                partitions.stream().limit(PARTITIONS_SHOWN).map(Part::toString).collect(Collectors.joining(","));
+    private static String text(List<BlockedPartition> partitions) {
+        String first = partitions.stream()
+                .limit(PARTITIONS_SHOWN)
+                .map(BlockedPartition::toString)
+                .collect(Collectors.joining(","));
         int more = partitions.size() - PARTITIONS_SHOWN;
         return more <= 0 ? first : first + ",+" + more;
     }

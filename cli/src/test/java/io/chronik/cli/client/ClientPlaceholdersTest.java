@@ -14,7 +14,7 @@ class ClientPlaceholdersTest {
     @Command
     private static final class Program {
         @Mixin
-        private final Connection connection = new Connection();
+        private final ConnectionOptions connection = new ConnectionOptions();
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.chronik.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
-import io.chronik.admin.cluster.Members;
 import io.chronik.admin.cluster.PartitionHealth;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -39,14 +39,15 @@ class PartitionHealthTest {
     @Test
     void whatRefusesIsAProblemAndWhatLagsIsNot() {
         // Given
-        Members members = new Members("c", 1, List.of(ONE, TWO, THREE));
+        ClusterNodes members = new ClusterNodes("c", 1, List.of(ONE, TWO, THREE));
         PartitionHealth lagging = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of());
         PartitionHealth tooFew = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of("t-1"));
 
         // Then
         assertThat(Health.problems(members, lagging)).isEmpty();
         assertThat(Health.problems(members, tooFew)).singleElement().asString().contains("t-1", "acks=all");
-        assertThat(Health.problems(new Members("c", null, List.of()), lagging)).hasSize(2);
+        assertThat(Health.problems(new ClusterNodes("c", null, List.of()), lagging))
+                .hasSize(2);
     }
 
     @Test
@@ -58,10 +59,10 @@ class PartitionHealthTest {
         PartitionHealth tooFew = new PartitionHealth(1, 2, List.of(), List.of("t-1"), List.of("t-1"));
 
         // When
-        var well = Health.of(new Members("c", 1, List.of(ONE, TWO)), fine);
-        var dead = Health.of(new Members("c", 1, List.of(ONE, TWO, fenced)), fine);
-        var behind = Health.of(new Members("c", 1, List.of(ONE, TWO)), lagging);
-        var refusing = Health.of(new Members("c", 1, List.of(ONE, TWO, fenced)), tooFew);
+        var well = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO)), fine);
+        var dead = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO, fenced)), fine);
+        var behind = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO)), lagging);
+        var refusing = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO, fenced)), tooFew);
 
         // Then
         assertThat(well.status()).isEqualTo("healthy");
@@ -80,7 +81,7 @@ class PartitionHealthTest {
     @Test
     void fencedNodesDoNotCountAsAlive() {
         Node fenced = new Node(4, "d", 1, null, true);
-        assertThat(new Members("c", 1, List.of(ONE, fenced)).active()).containsExactly(ONE);
+        assertThat(new ClusterNodes("c", 1, List.of(ONE, fenced)).active()).containsExactly(ONE);
     }
 
     @Test

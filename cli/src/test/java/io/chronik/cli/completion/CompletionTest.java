@@ -104,7 +104,7 @@ class CompletionTest {
 
     @Test
     void everyShellHasAScriptWithEveryCommand() {
-        Map<String, List<String>> words = Words.of(Chronik.commandLine());
+        Map<String, List<String>> words = CompletionWords.of(Chronik.commandLine());
         assertThat(words).containsKeys("", "/topic/create", "/start");
         for (Shell shell : Shell.values()) {
             assertThat(shell.script(words)).contains("'/topic/create'").doesNotContain("@WORDS@");

@@ -26,25 +26,25 @@ class DevClusterTest {
     @Test
     void fileIsReadAsItWasWritten(@TempDir Path directory) {
         // Given
-        DevFile file = new DevFile(3, List.of(NODE, NODE.started(ProcessHandle.current())));
+        DevClusterFile file = new DevClusterFile(3, List.of(NODE, NODE.started(ProcessHandle.current())));
 
         // When
         file.write(directory);
 
         // Then
-        assertThat(DevFile.read(directory)).contains(file);
+        assertThat(DevClusterFile.read(directory)).contains(file);
         assertThat(directory.resolve("cluster.json.new")).doesNotExist();
     }
 
     @Test
     void noFileIsNoCluster(@TempDir Path directory) {
-        assertThat(DevFile.read(directory)).isEmpty();
+        assertThat(DevClusterFile.read(directory)).isEmpty();
     }
 
     @Test
     void strangeFileIsAFailure(@TempDir Path directory) throws IOException {
         Files.writeString(directory.resolve("cluster.json"), "{\"nodes\":3}");
-        assertThatThrownBy(() -> DevFile.read(directory)).isInstanceOf(Failure.class);
+        assertThatThrownBy(() -> DevClusterFile.read(directory)).isInstanceOf(Failure.class);
     }
 
     @Test
@@ -104,7 +104,7 @@ class DevClusterTest {
 
     @Test
     void nodeIsStartedWithItsPlaceAndSettings() {
-        DevLaunch launch = new DevLaunch(Map.of(), List.of("num.partitions=6"));
+        DevNodeLauncher launch = new DevNodeLauncher(Map.of(), List.of("num.partitions=6"));
         assertThat(String.join(" ", launch.arguments(NODE, List.of("--join", "127.0.0.1:9093"))))
                 .isEqualTo("start --node-id 2 --data-dir /d/node-2/data --listen 127.0.0.1:9192"
                         + " --internal 127.0.0.1:9193 --http 127.0.0.1:8180 --join 127.0.0.1:9093"

@@ -3,7 +3,7 @@ package io.chronik.it.limits;
 import static io.chronik.it.limits.LimitedNode.assertOk;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.cluster.Members;
+import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.MemoryWarnings;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -117,7 +117,7 @@ class MemoryLimitsTest {
                 "PLAIN",
                 "sasl.jaas.config",
                 jaas))) {
-            Members members = Members.of(admin);
+            ClusterNodes members = ClusterNodes.of(admin);
             return Awaitility.await()
                     .pollDelay(Duration.ZERO)
                     .until(() -> MemoryWarnings.of(admin, members), warnings -> !warnings.isEmpty());

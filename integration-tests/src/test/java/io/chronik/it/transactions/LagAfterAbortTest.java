@@ -2,7 +2,7 @@ package io.chronik.it.transactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.Wire;
+import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.admin.group.Trend;
@@ -99,7 +99,7 @@ class LagAfterAbortTest {
     }
 
     private GroupDetails details(Admin admin) {
-        try (Wire wire = new Wire(Map.of("bootstrap.servers", node.bootstrap()))) {
+        try (NodeClient wire = new NodeClient(Map.of("bootstrap.servers", node.bootstrap()))) {
             return new GroupReader(admin, wire, 30_000)
                     .details(List.of(GroupReader.named(admin, "books")))
                     .getFirst();

@@ -35,7 +35,7 @@ public final class HostedNode implements Hosted {
             "transaction.state.log.num.partitions",
             "1");
 
-    private final Faults faults = new Faults();
+    private final FaultInjector faults = new FaultInjector();
     private volatile @Nullable Throwable fatal;
     private @Nullable Running running;
     private int port;
@@ -79,7 +79,7 @@ public final class HostedNode implements Hosted {
     @Override
     public synchronized void clean(List<DeclaredTopic> topics) {
         try {
-            new Cleaning(running().admin, running().node.inside().image().get()).leave(topics);
+            new TestCleanup(running().admin, running().node.inside().image().get()).leave(topics);
         } catch (Failure e) {
             throw new IllegalStateException(e.getMessage(), e);
         }

@@ -1,6 +1,6 @@
 package io.chronik.server.watch;
 
-import io.chronik.admin.cluster.Vitals;
+import io.chronik.admin.cluster.StatsSample;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupHistory.Event;
 import io.chronik.admin.group.GroupHistory.Lag;
@@ -76,7 +76,7 @@ final class GroupJournal {
     }
 
     synchronized void onLag(long records, long nowMs) {
-        if (lags.size() == Vitals.STEPS) lags.removeFirst();
+        if (lags.size() == StatsSample.STEPS) lags.removeFirst();
         lags.addLast(new Lag(nowMs, records));
     }
 

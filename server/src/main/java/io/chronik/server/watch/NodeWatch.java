@@ -1,7 +1,7 @@
 package io.chronik.server.watch;
 
-import io.chronik.admin.Note;
-import io.chronik.admin.cluster.Vitals;
+import io.chronik.admin.ChronikTaggedField;
+import io.chronik.admin.cluster.StatsSample;
 import io.chronik.coordinators.groups.Groups;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Looks at the node and its groups every few seconds, on a thread of its own, and adds what it remembers to the
-/// answers of those who ask for a [Note].
+/// answers of those who ask for a [ChronikTaggedField].
 public final class NodeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
 
@@ -48,7 +48,7 @@ public final class NodeWatch implements AutoCloseable {
     private final GroupJournals journals = new GroupJournals();
     private final GroupWatch groups;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private volatile List<Vitals> history = List.of();
+    private volatile List<StatsSample> history = List.of();
 
     public NodeWatch(Ground ground) {
         this.ground = ground;
@@ -74,7 +74,8 @@ public final class NodeWatch implements AutoCloseable {
         return new ForwardedRequest(asked) {
             @Override
             public void reply(AbstractResponse response) {
-                if (Note.isAskedIn(body().data())) Note.put(response.data(), out -> Note.writeAll(out, history));
+                if (ChronikTaggedField.isAskedIn(body().data()))
+                    ChronikTaggedField.put(response.data(), out -> ChronikTaggedField.writeAll(out, history));
                 super.reply(response);
             }
         };
@@ -85,7 +86,9 @@ public final class NodeWatch implements AutoCloseable {
         try (groups) {
             Traffic before = ground.metrics.traffic();
             for (long step = 0;
-                    !closed.await(Vitals.STEP_MS - System.currentTimeMillis() % Vitals.STEP_MS, TimeUnit.MILLISECONDS);
+                    !closed.await(
+                            StatsSample.STEP_MS - System.currentTimeMillis() % StatsSample.STEP_MS,
+                            TimeUnit.MILLISECONDS);
                     step++) {
                 Traffic now = ground.metrics.traffic();
                 try {
@@ -102,7 +105,7 @@ public final class NodeWatch implements AutoCloseable {
         }
     }
 
-    private Vitals vitals(Traffic before, Traffic now) {
+    private StatsSample vitals(Traffic before, Traffic now) {
         double seconds = (now.timeNs() - before.timeNs()) / 1e9;
         LogStore.Usage disk = ground.store.usage();
         long underReplicated = ground.registry.all().stream()
@@ -111,8 +114,8 @@ public final class NodeWatch implements AutoCloseable {
                         && view.assignment().isr().size()
                                 < view.assignment().replicas().size())
                 .count();
-        return new Vitals(
-                Math.round((double) System.currentTimeMillis() / Vitals.STEP_MS) * Vitals.STEP_MS,
+        return new StatsSample(
+                Math.round((double) System.currentTimeMillis() / StatsSample.STEP_MS) * StatsSample.STEP_MS,
                 (now.recordsIn() - before.recordsIn()) / seconds,
                 (now.bytesIn() - before.bytesIn()) / seconds,
                 (now.bytesOut() - before.bytesOut()) / seconds,
@@ -123,8 +126,8 @@ public final class NodeWatch implements AutoCloseable {
     }
 
     /// A clock may be set back.
-    private void remember(Vitals step) {
-        long oldestMs = step.timeMs() - Vitals.STEPS * Vitals.STEP_MS;
+    private void remember(StatsSample step) {
+        long oldestMs = step.timeMs() - StatsSample.STEPS * StatsSample.STEP_MS;
         history = Stream.concat(
                         history.stream().filter(old -> old.timeMs() > oldestMs && old.timeMs() < step.timeMs()),
                         Stream.of(step))

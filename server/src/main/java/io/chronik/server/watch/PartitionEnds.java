@@ -1,9 +1,9 @@
 package io.chronik.server.watch;
 
 import io.chronik.admin.Failure;
-import io.chronik.admin.Wire;
+import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.NextRecord;
-import io.chronik.admin.record.Leader;
+import io.chronik.admin.record.LeaderClient;
 import io.chronik.coordinators.groups.GroupStatus;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
@@ -40,7 +40,7 @@ final class PartitionEnds implements AutoCloseable {
 
     private final NodeWatch.Ground ground;
     private Map<String, Object> properties = Map.of();
-    private @Nullable Wire wire;
+    private @Nullable NodeClient wire;
 
     /// Kept between scrapes for groups whose offset has not moved.
     private Map<Position, Search> searches = Map.of();
@@ -112,7 +112,7 @@ final class PartitionEnds implements AutoCloseable {
                 int node = image.partition(partition).orElseThrow().leader();
                 ask(node, leader -> {
                     search.next.search(
-                            isolation -> new Leader(leader.wire(), leader.node(), isolation).log(partition),
+                            isolation -> new LeaderClient(leader.wire(), leader.node(), isolation).log(partition),
                             ends.getOrDefault(partition, 0L),
                             hasTime);
                     return search;
@@ -129,23 +129,23 @@ final class PartitionEnds implements AutoCloseable {
                 .filter(topic -> partition.partition() < topic.partitions().size());
     }
 
-    private <T> Optional<T> ask(int node, Function<Leader, T> question) {
+    private <T> Optional<T> ask(int node, Function<LeaderClient, T> question) {
         try {
             return ground.addresses()
                     .internalAddress(node)
                     .map(at -> new org.apache.kafka.common.Node(node, at.host(), at.port()))
-                    .map(at -> question.apply(new Leader(wire(), at, IsolationLevel.READ_UNCOMMITTED)));
+                    .map(at -> question.apply(new LeaderClient(wire(), at, IsolationLevel.READ_UNCOMMITTED)));
         } catch (Failure unanswered) {
             return Optional.empty();
         }
     }
 
-    private Wire wire() {
+    private NodeClient wire() {
         Map<String, Object> now = new HashMap<>(ground.way().clientProperties(Deputy.OF_NODE));
         now.put("request.timeout.ms", PATIENCE_MS);
         if (!now.equals(properties)) close();
         properties = now;
-        if (wire == null) wire = new Wire(now);
+        if (wire == null) wire = new NodeClient(now);
         return wire;
     }
 

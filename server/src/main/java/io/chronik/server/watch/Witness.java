@@ -2,7 +2,7 @@ package io.chronik.server.watch;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.Note;
+import io.chronik.admin.ChronikTaggedField;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.ResetMark;
 import io.chronik.server.net.ClientRequest;
@@ -66,9 +66,9 @@ final class Witness extends ForwardedRequest {
                 onConsumerHeartbeat((ConsumerGroupHeartbeatRequestData) asked, answer, nowMs);
             case OffsetCommitResponseData _ -> onCommit((OffsetCommitRequestData) asked, response, nowMs);
             case DescribeGroupsResponseData answer
-            when answer.groups().size() == 1 && Note.isAskedIn(asked) -> {
+            when answer.groups().size() == 1 && ChronikTaggedField.isAskedIn(asked) -> {
                 var group = answer.groups().getFirst();
-                Note.put(
+                ChronikTaggedField.put(
                         group,
                         journals.find(group.groupId())
                                 .map(GroupJournal::history)

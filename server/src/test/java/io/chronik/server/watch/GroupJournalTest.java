@@ -2,7 +2,7 @@ package io.chronik.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.admin.cluster.Vitals;
+import io.chronik.admin.cluster.StatsSample;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +51,7 @@ class GroupJournalTest {
         journal.onFenced(A, "twice", 1_001);
 
         assertThat(events()).hasSize(GroupJournal.MAX_EVENTS).allMatch(event -> event.length() < 300);
-        assertThat(journal.history().lags()).hasSize(Vitals.STEPS);
+        assertThat(journal.history().lags()).hasSize(StatsSample.STEPS);
         assertThat(journal.counts()).isEqualTo(Map.of("joined", 1L, "rejoined", 999L, "fenced", 1L));
     }
 }

@@ -1,7 +1,7 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.NotFound;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.client.ItemResults;
 import io.chronik.metadata.security.AclHost;
@@ -49,20 +49,20 @@ final class AclAdd extends AdministratorCommand {
             index = "1",
             split = ",",
             paramLabel = "OPERATION",
-            converter = Words.OperationConverter.class,
-            description = "What to allow: " + Words.OPERATIONS)
+            converter = AclSyntax.OperationConverter.class,
+            description = "What to allow: " + AclSyntax.OPERATIONS)
     private List<AclOperation> operations = List.of();
 
     @Parameters(
             index = "2..*",
             arity = "1..*",
             paramLabel = "RESOURCE",
-            converter = Words.TargetConverter.class,
+            converter = AclSyntax.ResourceConverter.class,
             description = "With what, as topic:NAME, group:NAME, transactional-id:NAME or cluster; '*' is every name.")
-    private List<Words.Target> targets = List.of();
+    private List<AclSyntax.AclResource> targets = List.of();
 
     @Mixin
-    private final RuleOptions options = new RuleOptions();
+    private final AclOptions options = new AclOptions();
 
     @Override
     protected void checkUsage() {
@@ -79,32 +79,33 @@ final class AclAdd extends AdministratorCommand {
         rules.stream()
                 .flatMap(rule -> AclHost.whyNeverMatches(rule.entry().host()).stream())
                 .distinct()
-                .forEach(why -> output.complain("this ACL will match no client: " + why));
+                .forEach(why -> output.warn("this ACL will match no client: " + why));
         var answers = admin.createAcls(rules).values();
-        ItemResults results = new ItemResults(admin, Absent.Noun.rule);
-        rules.forEach(rule -> results.await(Rules.text(rule), Answers.about(rule, answers), "ok"));
+        ItemResults results = new ItemResults(admin, NotFound.Kind.rule);
+        rules.forEach(rule -> results.await(Rules.text(rule), AdminResults.about(rule, answers), "ok"));
         return results.show(output);
     }
 
     /// @throws IllegalArgumentException for a rule that would never count
     private List<AclBinding> rules() {
-        String principal = Words.principal(user);
+        String principal = AclSyntax.principal(user);
         if (!principal.startsWith(KafkaPrincipal.USER_TYPE + ":"))
             throw new IllegalArgumentException("everybody here is a User: write User:" + user);
         List<AclBinding> rules = new ArrayList<>();
-        for (Words.Target target : targets) {
+        for (AclSyntax.AclResource target : targets) {
             for (AclOperation operation : operations) {
-                Words.requireFit(operation, target);
+                AclSyntax.requireFit(operation, target);
                 for (String host : options.hosts.isEmpty() ? List.of(AclHost.ANY) : options.hosts)
                     rules.add(new AclBinding(
                             pattern(target),
-                            new AccessControlEntry(principal, Words.aclHost(host), operation, options.permission())));
+                            new AccessControlEntry(
+                                    principal, AclSyntax.aclHost(host), operation, options.permission())));
             }
         }
         return rules.stream().distinct().toList();
     }
 
-    private ResourcePattern pattern(Words.Target target) {
+    private ResourcePattern pattern(AclSyntax.AclResource target) {
         // The cluster has one name, which is no beginning.
         PatternType type = target.type() == ResourceType.CLUSTER ? PatternType.LITERAL : options.pattern.kafka;
         boolean isStarred = target.name().length() > 1 && target.name().endsWith("*");

@@ -1,6 +1,6 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik security acl`.
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             "  chronik security acl add ann read topic:orders group:billing",
             "  chronik security acl remove ann read topic:orders",
         })
-public final class AclCommand extends NounCommand {
+public final class AclCommand extends CommandGroup {
     public AclCommand() {
         super(new AclList(), new AclAdd(), new AclRemove());
     }

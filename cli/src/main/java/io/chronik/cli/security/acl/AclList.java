@@ -1,7 +1,7 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.Answers;
-import io.chronik.admin.security.Listed;
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.security.ListedAcl;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.output.Table;
 import java.util.List;
@@ -36,9 +36,9 @@ final class AclList extends AdministratorCommand {
     @Option(
             names = {"-r", "--resource"},
             paramLabel = "RESOURCE",
-            converter = Words.TargetConverter.class,
+            converter = AclSyntax.ResourceConverter.class,
             description = "Only rules that count for it, as topic:NAME, group:NAME, transactional-id:NAME or cluster.")
-    private Words.@Nullable Target target;
+    private AclSyntax.@Nullable AclResource target;
 
     @Override
     protected int run(Admin admin) {
@@ -46,14 +46,14 @@ final class AclList extends AdministratorCommand {
                 ? ResourcePatternFilter.ANY
                 : new ResourcePatternFilter(target.type(), target.name(), PatternType.MATCH);
         AccessControlEntryFilter entry = new AccessControlEntryFilter(
-                user == null ? null : Words.principal(user), null, AclOperation.ANY, AclPermissionType.ANY);
-        List<Listed> rules = Listed.sorted(Answers.await(
+                user == null ? null : AclSyntax.principal(user), null, AclOperation.ANY, AclPermissionType.ANY);
+        List<ListedAcl> rules = ListedAcl.sorted(AdminResults.await(
                 admin.describeAcls(new AclBindingFilter(about, entry)).values()));
         output.show(rules, out -> table(rules).print(out));
         return 0;
     }
 
-    static Table table(List<Listed> rules) {
+    static Table table(List<ListedAcl> rules) {
         Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "NAME", "PATTERN", "HOST");
         rules.forEach(rule -> table.row(
                 rule.principal(),

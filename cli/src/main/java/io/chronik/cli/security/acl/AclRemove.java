@@ -1,8 +1,8 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.Answers;
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.admin.security.Listed;
+import io.chronik.admin.security.ListedAcl;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.metadata.security.AclHost;
 import java.util.ArrayList;
@@ -45,20 +45,20 @@ final class AclRemove extends AdministratorCommand {
             arity = "0..1",
             split = ",",
             paramLabel = "OPERATION",
-            converter = Words.OperationConverter.class,
-            description = "What was allowed: " + Words.OPERATIONS)
+            converter = AclSyntax.OperationConverter.class,
+            description = "What was allowed: " + AclSyntax.OPERATIONS)
     private List<AclOperation> operations = List.of();
 
     @Parameters(
             index = "2..*",
             arity = "0..*",
             paramLabel = "RESOURCE",
-            converter = Words.TargetConverter.class,
+            converter = AclSyntax.ResourceConverter.class,
             description = "With what, as topic:NAME, group:NAME, transactional-id:NAME or cluster.")
-    private List<Words.Target> targets = List.of();
+    private List<AclSyntax.AclResource> targets = List.of();
 
     @Mixin
-    private final RuleOptions options = new RuleOptions();
+    private final AclOptions options = new AclOptions();
 
     @Option(names = "--dry-run", description = "Show which rules would be removed, and change nothing.")
     private boolean dryRun;
@@ -68,11 +68,11 @@ final class AclRemove extends AdministratorCommand {
         Set<AclBinding> removed = new LinkedHashSet<>();
         if (dryRun)
             for (AclBindingFilter filter : filters())
-                removed.addAll(Answers.await(admin.describeAcls(filter).values()));
-        else removed.addAll(Answers.await(admin.deleteAcls(filters()).all()));
+                removed.addAll(AdminResults.await(admin.describeAcls(filter).values()));
+        else removed.addAll(AdminResults.await(admin.deleteAcls(filters()).all()));
         if (removed.isEmpty())
             throw new Failure("there is no such rule; `chronik security acl list " + user + "` shows what there is");
-        List<Listed> rules = Listed.sorted(removed);
+        List<ListedAcl> rules = ListedAcl.sorted(removed);
         output.show(rules, out -> AclList.table(rules).print(out));
         return 0;
     }
@@ -88,11 +88,11 @@ final class AclRemove extends AdministratorCommand {
                     filters.add(new AclBindingFilter(
                             pattern,
                             new AccessControlEntryFilter(
-                                    Words.principal(user), host, operation, options.permission())));
+                                    AclSyntax.principal(user), host, operation, options.permission())));
         return filters;
     }
 
-    private ResourcePatternFilter pattern(Words.Target target) {
+    private ResourcePatternFilter pattern(AclSyntax.AclResource target) {
         PatternType type = target.type() == ResourceType.CLUSTER ? PatternType.LITERAL : options.pattern.kafka;
         return new ResourcePatternFilter(target.type(), target.name(), type);
     }

@@ -41,17 +41,17 @@ public final class CanCommand extends AdministratorCommand {
     @Parameters(
             index = "1",
             paramLabel = "OPERATION",
-            converter = Words.OperationConverter.class,
-            description = "What to do: " + Words.OPERATIONS)
+            converter = AclSyntax.OperationConverter.class,
+            description = "What to do: " + AclSyntax.OPERATIONS)
     private AclOperation operation = AclOperation.UNKNOWN;
 
     @Parameters(
             index = "2",
             paramLabel = "RESOURCE",
-            converter = Words.TargetConverter.class,
+            converter = AclSyntax.ResourceConverter.class,
             description = "With what, as topic:NAME, group:NAME, transactional-id:NAME or cluster.")
     @SuppressWarnings("NullAway.Init")
-    private Words.Target target;
+    private AclSyntax.AclResource target;
 
     @Option(
             names = "--host",
@@ -65,8 +65,8 @@ public final class CanCommand extends AdministratorCommand {
     @Override
     protected void checkUsage() {
         try {
-            Words.requireFit(operation, target);
-            if (host != null) address = Words.clientAddress(host);
+            AclSyntax.requireFit(operation, target);
+            if (host != null) address = AclSyntax.clientAddress(host);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
@@ -74,11 +74,11 @@ public final class CanCommand extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        String principal = Words.principal(user);
-        SecurityState state = ClusterRules.of(admin);
-        Rules.Verdict verdict = ClusterRules.judge(state, principal, address, operation, target);
+        String principal = AclSyntax.principal(user);
+        SecurityState state = ClusterAuthorization.of(admin);
+        Rules.Verdict verdict = ClusterAuthorization.judge(state, principal, address, operation, target);
         if (host == null && state.decides() && state.rules().dependsOnHost(principal, target.type(), target.name()))
-            output.complain("some of these ACLs depend on the client's address; this answer is for " + LOOPBACK
+            output.warn("some of these ACLs depend on the client's address; this answer is for " + LOOPBACK
                     + ", and --host sets another");
         Answer answer = new Answer(
                 principal,

@@ -19,15 +19,15 @@ public final class CheckCommand extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        List<Finding> findings = Findings.of(Observed.of(admin, connection), Instant.now());
+        List<SecurityFinding> findings = SecurityChecks.of(ObservedSecurity.of(admin, connection), Instant.now());
         output.show(findings, out -> {
             if (findings.isEmpty()) out.println("nothing is open");
-            for (Finding finding : findings) {
+            for (SecurityFinding finding : findings) {
                 String level = finding.level().name().toUpperCase(Locale.ROOT);
                 out.println(level + " ".repeat(WIDTH - level.length()) + OneLine.of(finding.what()));
                 finding.mend().ifPresent(mend -> out.println(" ".repeat(WIDTH) + "  " + OneLine.of(mend)));
             }
         });
-        return findings.stream().allMatch(finding -> finding.level() == Finding.Level.note) ? 0 : 1;
+        return findings.stream().allMatch(finding -> finding.level() == SecurityFinding.Level.note) ? 0 : 1;
     }
 }

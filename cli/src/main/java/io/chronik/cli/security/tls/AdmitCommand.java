@@ -70,10 +70,10 @@ public final class AdmitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Hosts.check(hosts, spec.commandLine());
+        CertificateHosts.check(hosts, spec.commandLine());
         if (node < 0) throw new ParameterException(spec.commandLine(), "a node's id is 0 or more");
-        Keeping keeping = directory.open();
-        Authority authority = keeping.authority()
+        SecurityDirectory keeping = directory.open();
+        CertificateAuthority authority = keeping.authority()
                 .orElseThrow(() -> new Failure("there is no authority in " + keeping
                         + "; name the directory of `chronik security init` with --directory"));
         output.show(admit(authority, Instant.now()), out -> {
@@ -85,25 +85,26 @@ public final class AdmitCommand implements Callable<Integer> {
     }
 
     /// The certificate last: without it the node does not look at the others.
-    private Result admit(Authority authority, Instant now) {
+    private Result admit(CertificateAuthority authority, Instant now) {
         if (Files.exists(dataDir.resolve(NodeProperties.FILE_NAME)))
             throw new Failure(dataDir + " is that of a node that has started already; `chronik security renew` gives"
                     + " it another certificate");
-        Keeping files = Keeping.in(dataDir.resolve(ClusterTls.DIRECTORY));
+        SecurityDirectory files = SecurityDirectory.in(dataDir.resolve(ClusterTls.DIRECTORY));
         KeyPair keys = files.read(ClusterTls.KEY)
                 .map(text -> Pems.pair(text, files.file(ClusterTls.KEY).toString()))
                 .orElseGet(() -> make(files));
-        Collection<String> names = Hosts.all(hosts);
+        Collection<String> names = CertificateHosts.all(hosts);
         List<X509Certificate> chain =
-                authority.sign(new NodeRequest(keys.getPublic(), hosts), node, names, now, directory.life());
+                authority.sign(new NodeCertificateRequest(keys.getPublic(), hosts), node, names, now, directory.life());
         files.write(ClusterTls.AUTHORITIES, Pems.text(authority.trusted()));
         files.write(ClusterTls.SECURITY, SecurityMode.REQUIRED);
         files.write(ClusterTls.CERTIFICATE, Pems.text(chain));
-        return new Result(node, files.toString(), Securing.day(chain.getFirst()).toString(), names);
+        return new Result(
+                node, files.toString(), ClusterTlsSetup.day(chain.getFirst()).toString(), names);
     }
 
-    private static KeyPair make(Keeping files) {
-        KeyPair made = Signing.newKeys();
+    private static KeyPair make(SecurityDirectory files) {
+        KeyPair made = CertificateSigner.newKeys();
         files.write(ClusterTls.KEY, Pems.text(made));
         return made;
     }

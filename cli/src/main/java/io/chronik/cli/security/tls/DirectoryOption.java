@@ -1,7 +1,7 @@
 package io.chronik.cli.security.tls;
 
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.cli.client.Connection;
+import io.chronik.cli.client.ConnectionOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;
@@ -26,12 +26,12 @@ final class DirectoryOption {
         return Duration.ofDays(Math.clamp(days, 1, 3_650));
     }
 
-    Keeping open() {
-        return Keeping.in(directory);
+    SecurityDirectory open() {
+        return SecurityDirectory.in(directory);
     }
 
     /// Once there is an administrator, the command comes as that one, unless somebody says otherwise.
-    void logIn(Connection connection) {
-        connection.otherwise(directory.resolve(AdministratorCommand.PROPERTIES));
+    void logIn(ConnectionOptions connection) {
+        connection.useByDefault(directory.resolve(AdministratorCommand.PROPERTIES));
     }
 }

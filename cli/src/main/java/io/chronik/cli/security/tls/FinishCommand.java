@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
                 + " it. Who still comes without it is shut out, also probes and Prometheus.",
         footer = {"", "Examples:", "  chronik security finish --dry-run", "  chronik security finish"})
 public final class FinishCommand extends AdministratorCommand {
-    private record Result(String security, List<Steps.Step> steps) {}
+    private record Result(String security, List<StepLog.Step> steps) {}
 
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
@@ -36,9 +36,10 @@ public final class FinishCommand extends AdministratorCommand {
                 .endsWith("SSL"))
             throw new Failure("this command comes without TLS itself, and would be shut out; name the administrator's"
                     + " settings with --command-config, or the directory of `chronik security init` with --directory");
-        Steps steps = new Steps(output);
+        StepLog steps = new StepLog(output);
         String now;
-        try (Securing securing = new Securing(admin, connection, directory.open(), steps, Instant.now())) {
+        try (ClusterTlsSetup securing =
+                new ClusterTlsSetup(admin, connection, directory.open(), steps, Instant.now())) {
             now = finish(securing, steps);
         }
         output.show(new Result(now, steps.done()), _ -> {});
@@ -46,19 +47,20 @@ public final class FinishCommand extends AdministratorCommand {
     }
 
     /// What `chronik.security` is then.
-    private String finish(Securing securing, Steps steps) {
-        Authority authority = securing.authority().orElseThrow(() -> new Failure("run `chronik security init` first"));
+    private String finish(ClusterTlsSetup securing, StepLog steps) {
+        CertificateAuthority authority =
+                securing.authority().orElseThrow(() -> new Failure("run `chronik security init` first"));
         String before = securing.mode();
         if (before.equals(SecurityMode.OFF))
             throw new Failure("run `chronik security init` first: chronik.security is off");
         securing.awaitServed(authority);
         if (dryRun) {
-            steps.say("security", "can be required; it is " + before);
+            steps.report("security", "can be required; it is " + before);
             return before;
         }
         if (!before.equals(SecurityMode.REQUIRED)) securing.turnOn(SecurityMode.REQUIRED);
         securing.awaitClosed();
-        steps.say("security", "required: nobody comes in without TLS, nor by http://");
+        steps.report("security", "required: nobody comes in without TLS, nor by http://");
         return SecurityMode.REQUIRED;
     }
 }

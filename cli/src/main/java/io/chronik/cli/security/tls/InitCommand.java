@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
             "  chronik security init --directory ~/shop --name kafka.shop.example",
         })
 public final class InitCommand extends AdministratorCommand {
-    private record Result(String directory, String security, List<Steps.Step> steps, ClientSettings settings) {}
+    private record Result(String directory, String security, List<StepLog.Step> steps, ClientSettings settings) {}
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -49,7 +49,7 @@ public final class InitCommand extends AdministratorCommand {
 
     @Override
     protected void checkUsage() {
-        Hosts.check(hosts, spec.commandLine());
+        CertificateHosts.check(hosts, spec.commandLine());
         if (!administrator.matches("[\\w.@-]{1,64}"))
             throw new ParameterException(
                     spec.commandLine(), "--admin " + administrator + " may have letters, digits and . _ - @ only");
@@ -59,28 +59,29 @@ public final class InitCommand extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         Instant now = Instant.now();
-        Steps steps = new Steps(output);
-        Keeping keeping = directory.open();
-        try (Securing securing = new Securing(admin, connection, keeping, steps, now)) {
+        StepLog steps = new StepLog(output);
+        SecurityDirectory keeping = directory.open();
+        try (ClusterTlsSetup securing = new ClusterTlsSetup(admin, connection, keeping, steps, now)) {
             show(secure(admin, securing, keeping, steps, now), keeping);
         }
         return 0;
     }
 
-    private Result secure(Admin admin, Securing securing, Keeping keeping, Steps steps, Instant now) {
-        Authority authority = securing.authorityOrNew();
+    private Result secure(
+            Admin admin, ClusterTlsSetup securing, SecurityDirectory keeping, StepLog steps, Instant now) {
+        CertificateAuthority authority = securing.authorityOrNew();
         securing.trust(authority);
         securing.certify(authority, hosts, directory.life(), false);
-        Administrator own = new Administrator(administrator, keeping, steps);
+        AdminAccount own = new AdminAccount(administrator, keeping, steps);
         own.certify(authority, now, directory.life(), false);
-        own.mayDoAll(admin, securing.settings());
+        own.makeSuperUser(admin, securing.settings());
         own.makeUser(admin);
         String mode = securing.mode();
         if (mode.equals(SecurityMode.OFF)) {
             mode = SecurityMode.OPTIONAL;
             securing.turnOn(mode);
         }
-        steps.say(
+        steps.report(
                 "security",
                 mode + (mode.equals(SecurityMode.OPTIONAL) ? ": clients come by TLS, or without as before" : ""));
         securing.awaitServed(authority);
@@ -88,7 +89,7 @@ public final class InitCommand extends AdministratorCommand {
         return new Result(keeping.toString(), mode, steps.done(), settings);
     }
 
-    private void show(Result result, Keeping keeping) {
+    private void show(Result result, SecurityDirectory keeping) {
         ClientSettings settings = result.settings;
         output.show(result, out -> {
             out.println();
@@ -102,7 +103,7 @@ public final class InitCommand extends AdministratorCommand {
             out.print(settings.python());
             out.println();
             out.println("Others need a name and a password (chronik security user set NAME), the file "
-                    + keeping.file(Keeping.TRUSTED));
+                    + keeping.file(SecurityDirectory.TRUSTED));
             out.println("and settings as in " + keeping.file("user.properties") + ", user.conf or user.py.");
             if (result.security.equals(SecurityMode.OPTIONAL))
                 out.println("When all clients come by TLS, probes and Prometheus by https://: chronik security finish");

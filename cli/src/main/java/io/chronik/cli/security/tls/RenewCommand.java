@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
             "  chronik security renew --retire        when all clients have the new authority.pem",
         })
 public final class RenewCommand extends AdministratorCommand {
-    private record Result(String directory, List<Steps.Step> steps) {}
+    private record Result(String directory, List<StepLog.Step> steps) {}
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -52,17 +52,17 @@ public final class RenewCommand extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         Instant now = Instant.now();
-        Steps steps = new Steps(output);
-        Keeping keeping = directory.open();
-        try (Securing securing = new Securing(admin, connection, keeping, steps, now)) {
+        StepLog steps = new StepLog(output);
+        SecurityDirectory keeping = directory.open();
+        try (ClusterTlsSetup securing = new ClusterTlsSetup(admin, connection, keeping, steps, now)) {
             renew(securing, keeping, steps, now);
         }
         output.show(new Result(keeping.toString(), steps.done()), _ -> {});
         return 0;
     }
 
-    private void renew(Securing securing, Keeping keeping, Steps steps, Instant now) {
-        Authority authority = next(
+    private void renew(ClusterTlsSetup securing, SecurityDirectory keeping, StepLog steps, Instant now) {
+        CertificateAuthority authority = next(
                 securing.authority()
                         .orElseThrow(() -> new Failure("there is no authority in " + keeping
                                 + "; name its directory with --directory, or run `chronik security init`")),
@@ -73,25 +73,32 @@ public final class RenewCommand extends AdministratorCommand {
         securing.trust(authority);
         securing.certify(authority, List.of(), directory.life(), true);
         securing.awaitServed(authority);
-        new Administrator(administrator(keeping), keeping, steps).certify(authority, now, directory.life(), true);
+        new AdminAccount(administrator(keeping), keeping, steps).certify(authority, now, directory.life(), true);
         if (retire) {
             securing.trustOnly(authority);
-            keeping.keep(authority);
+            keeping.save(authority);
         }
         if (newAuthority)
-            steps.say(
+            steps.report(
                     "clients",
-                    "need the new " + keeping.file(Keeping.TRUSTED) + " before "
-                            + Securing.day(authority.former().getFirst())
+                    "need the new " + keeping.file(SecurityDirectory.TRUSTED) + " before "
+                            + ClusterTlsSetup.day(authority.former().getFirst())
                             + "; then run `chronik security renew --retire`");
     }
 
     /// The one that signs from now on. An authority is only left when every node can get a certificate of the next.
-    private Authority next(Authority present, Securing securing, Keeping keeping, Steps steps, Instant now) {
+    private CertificateAuthority next(
+            CertificateAuthority present,
+            ClusterTlsSetup securing,
+            SecurityDirectory keeping,
+            StepLog steps,
+            Instant now) {
         if (newAuthority) {
-            Authority next = present.successor(now);
-            keeping.keep(next);
-            steps.say("authority", "new: " + keeping.file(Keeping.AUTHORITY) + "; the old one is still trusted");
+            CertificateAuthority next = present.successor(now);
+            keeping.save(next);
+            steps.report(
+                    "authority",
+                    "new: " + keeping.file(SecurityDirectory.AUTHORITY) + "; the old one is still trusted");
             return next;
         }
         if (!retire) return present;
@@ -102,10 +109,10 @@ public final class RenewCommand extends AdministratorCommand {
         return present.alone();
     }
 
-    private static String administrator(Keeping keeping) {
-        return keeping.read(Keeping.ADMIN)
-                .map(text -> Signing.commonName(
-                        Pems.certificates(text, Keeping.ADMIN).getFirst()))
+    private static String administrator(SecurityDirectory keeping) {
+        return keeping.read(SecurityDirectory.ADMIN)
+                .map(text -> CertificateSigner.commonName(
+                        Pems.certificates(text, SecurityDirectory.ADMIN).getFirst()))
                 .orElse("admin");
     }
 }

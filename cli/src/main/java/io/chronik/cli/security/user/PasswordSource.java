@@ -37,7 +37,7 @@ final class PasswordSource {
     }
 
     String read(String user) {
-        if (generate) return Secrets.password();
+        if (generate) return PasswordGenerator.password();
         String password = file != null && !file.toString().equals(STANDARD_INPUT)
                 ? inFile(file)
                 : file == null && Terminal.isInputTyped() ? typed(user) : onInput();

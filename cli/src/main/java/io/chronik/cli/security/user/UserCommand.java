@@ -1,6 +1,6 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.cli.client.NounCommand;
+import io.chronik.cli.client.CommandGroup;
 import picocli.CommandLine.Command;
 
 /// `chronik security user`.
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
             "  chronik security user set ann",
             "  chronik security user delete ann",
         })
-public final class UserCommand extends NounCommand {
+public final class UserCommand extends CommandGroup {
     public UserCommand() {
         super(new UserList(), new UserSet(), new UserDelete());
     }

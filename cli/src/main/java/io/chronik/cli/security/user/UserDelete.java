@@ -1,10 +1,10 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.admin.Absent;
-import io.chronik.admin.security.Users;
+import io.chronik.admin.NotFound;
+import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.client.ItemResults;
-import io.chronik.cli.security.acl.ClusterRules;
+import io.chronik.cli.security.acl.ClusterAuthorization;
 import io.chronik.server.security.rights.SecurityState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,17 +26,18 @@ final class UserDelete extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        ItemResults results = new ItemResults(admin, Absent.Noun.user);
-        SecurityState rules = ClusterRules.of(admin);
+        ItemResults results = new ItemResults(admin, NotFound.Kind.user);
+        SecurityState rules = ClusterAuthorization.of(admin);
         for (String user : users.stream().distinct().toList()) {
-            List<ScramMechanism> known = Users.mechanisms(admin, user);
+            List<ScramMechanism> known = UserAdmin.mechanisms(admin, user);
             if (known.isEmpty())
                 results.await(user, CompletableFuture.failedFuture(new ResourceNotFoundException("no such user")), "");
-            else if (known.stream().allMatch(mechanism -> results.succeeds(user, Users.delete(admin, user, mechanism))))
+            else if (known.stream()
+                    .allMatch(mechanism -> results.succeeds(user, UserAdmin.delete(admin, user, mechanism))))
                 results.await(user, CompletableFuture.completedFuture(null), "ok");
             if (rules.rules().acls().stream()
                     .anyMatch(acl -> acl.entry().principal().equals("User:" + user)))
-                output.complain("rules are still about " + user + ", and count for whoever comes by that name: remove"
+                output.warn("rules are still about " + user + ", and count for whoever comes by that name: remove"
                         + " them with `chronik security acl remove " + user + "`");
         }
         return results.show(output);

@@ -1,9 +1,9 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.admin.security.Users;
+import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.output.Table;
-import io.chronik.cli.security.acl.ClusterRules;
+import io.chronik.cli.security.acl.ClusterAuthorization;
 import io.chronik.server.security.rights.SecurityState;
 import java.util.Comparator;
 import java.util.List;
@@ -22,8 +22,8 @@ final class UserList extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        SecurityState rules = ClusterRules.of(admin);
-        List<Row> rows = Users.all(admin).stream()
+        SecurityState rules = ClusterAuthorization.of(admin);
+        List<Row> rows = UserAdmin.all(admin).stream()
                 .sorted(Comparator.comparing(UserScramCredentialsDescription::name))
                 .map(user -> row(user, rules))
                 .toList();

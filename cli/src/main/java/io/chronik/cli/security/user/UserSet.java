@@ -1,6 +1,6 @@
 package io.chronik.cli.security.user;
 
-import io.chronik.admin.security.Users;
+import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.output.Table;
 import java.util.List;
@@ -73,13 +73,13 @@ final class UserSet extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        var _ = Users.all(admin); // Who has no right hears so before he types a password.
+        var _ = UserAdmin.all(admin); // Who has no right hears so before he types a password.
         String password = source.read(user);
         List<ScramMechanism> wanted =
                 mechanisms.stream().distinct().map(each -> each.kafka).toList();
-        Users.replace(admin, user, wanted, password);
+        UserAdmin.replace(admin, user, wanted, password);
         if (!user.matches("\\p{ASCII}*"))
-            output.complain(user + " can log in by PLAIN only, behind TLS: SCRAM takes names in ASCII");
+            output.warn(user + " can log in by PLAIN only, behind TLS: SCRAM takes names in ASCII");
         Done done = new Done(
                 user,
                 wanted.stream().map(ScramMechanism::mechanismName).toList(),

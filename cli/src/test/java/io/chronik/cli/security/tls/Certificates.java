@@ -10,6 +10,8 @@ public final class Certificates {
 
     public static X509Certificate endingAt(Instant end) {
         Instant now = end.minus(Duration.ofDays(1));
-        return Authority.make("c", now).client("x", now, Duration.ofDays(1)).certificate();
+        return CertificateAuthority.make("c", now)
+                .client("x", now, Duration.ofDays(1))
+                .certificate();
     }
 }

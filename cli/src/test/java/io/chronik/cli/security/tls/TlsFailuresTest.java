@@ -3,7 +3,7 @@ package io.chronik.cli.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
-import io.chronik.cli.client.Handshake;
+import io.chronik.cli.client.TlsProbe;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,7 +31,7 @@ class TlsFailuresTest {
     private static final Duration LIFE = Duration.ofDays(10);
 
     private final Instant now = Instant.now();
-    private final Authority authority = Authority.make("c", now);
+    private final CertificateAuthority authority = CertificateAuthority.make("c", now);
 
     @TempDir
     private Path directory;
@@ -41,9 +41,9 @@ class TlsFailuresTest {
         private final ServerSocket socket;
 
         Server(Collection<String> hosts, Instant from, boolean asksForCertificate) throws Exception {
-            KeyPair keys = Signing.newKeys();
+            KeyPair keys = CertificateSigner.newKeys();
             X509Certificate own = authority
-                    .sign(new NodeRequest(keys.getPublic(), List.of()), 1, hosts, from, LIFE)
+                    .sign(new NodeCertificateRequest(keys.getPublic(), List.of()), 1, hosts, from, LIFE)
                     .getFirst();
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -83,7 +83,7 @@ class TlsFailuresTest {
         }
     }
 
-    private String complaint(String address, Authority trusted, String... more) throws IOException {
+    private String complaint(String address, CertificateAuthority trusted, String... more) throws IOException {
         Path authority = Files.writeString(directory.resolve("authority.pem"), Pems.text(trusted.trusted()));
         Path settings = Files.writeString(
                 directory.resolve("client.properties"),
@@ -100,15 +100,15 @@ class TlsFailuresTest {
 
     @Test
     void theNodesCertificateIsNotGood() throws Exception {
-        try (Server server = new Server(Hosts.all(), now, false)) {
-            assertThat(complaint(server.address(), Authority.make("c", now)))
+        try (Server server = new Server(CertificateHosts.all(), now, false)) {
+            assertThat(complaint(server.address(), CertificateAuthority.make("c", now)))
                     .contains("is not from an authority that this client trusts", "authority.pem");
         }
         try (Server server = new Server(List.of("other.example"), now, false)) {
             assertThat(complaint(server.address(), authority))
                     .contains("is for other names than the one that was connected to", "127.0.0.1");
         }
-        try (Server server = new Server(Hosts.all(), now.minus(Duration.ofDays(20)), false)) {
+        try (Server server = new Server(CertificateHosts.all(), now.minus(Duration.ofDays(20)), false)) {
             assertThat(complaint(server.address(), authority))
                     .contains("the node's certificate has ended: `chronik security renew` makes a new one");
         }
@@ -118,8 +118,8 @@ class TlsFailuresTest {
     void theNodeWantsAnotherCertificateOfTheClient() throws Exception {
         Path foreign = Files.writeString(
                 directory.resolve("foreign.pem"),
-                Authority.make("c", now).client("ann", now, LIFE).pem());
-        try (Server server = new Server(Hosts.all(), now, true)) {
+                CertificateAuthority.make("c", now).client("ann", now, LIFE).pem());
+        try (Server server = new Server(CertificateHosts.all(), now, true)) {
             for (String[] settings : new String[][] {{}, {"ssl.keystore.type=PEM", "ssl.keystore.location=" + foreign}})
                 assertThat(complaint(server.address(), authority, settings))
                         .contains("the node wants to see a certificate of this client, from an authority that");
@@ -137,7 +137,7 @@ class TlsFailuresTest {
 
     @Test
     void whereThereIsOnlyTlsItIsSaid() throws Exception {
-        try (Server server = new Server(Hosts.all(), now, false)) {
+        try (Server server = new Server(CertificateHosts.all(), now, false)) {
             StringWriter err = new StringWriter();
             Chronik.commandLine("topic")
                     .setErr(new PrintWriter(err))
@@ -160,8 +160,8 @@ class TlsFailuresTest {
     @Test
     void aHandshakeShowsTheCertificateWhoeverSignedIt() throws Exception {
         for (boolean asks : new boolean[] {false, true}) {
-            try (Server server = new Server(Hosts.all(), now, asks)) {
-                assertThat(Handshake.certificates("127.0.0.1", server.socket.getLocalPort()))
+            try (Server server = new Server(CertificateHosts.all(), now, asks)) {
+                assertThat(TlsProbe.certificates("127.0.0.1", server.socket.getLocalPort()))
                         .singleElement()
                         .satisfies(
                                 shown -> assertThat(authority.hasSigned(shown)).isTrue());

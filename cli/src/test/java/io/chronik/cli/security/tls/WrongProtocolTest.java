@@ -46,14 +46,14 @@ class WrongProtocolTest {
     private static Node node;
 
     @SuppressWarnings("NullAway.Init")
-    private static Authority authority;
+    private static CertificateAuthority authority;
 
     @BeforeAll
     static void start() throws IOException {
-        authority = Authority.make("c", Instant.now());
-        KeyPair keys = Signing.newKeys();
+        authority = CertificateAuthority.make("c", Instant.now());
+        KeyPair keys = CertificateSigner.newKeys();
         var chain = authority.sign(
-                new NodeRequest(keys.getPublic(), List.of()), 1, List.of("127.0.0.1"), Instant.now(), LIFE);
+                new NodeCertificateRequest(keys.getPublic(), List.of()), 1, List.of("127.0.0.1"), Instant.now(), LIFE);
         List<String> settings = List.of(
                 "log.dirs=" + directory.resolve("data"),
                 "listeners=PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0,SASL_PLAINTEXT://127.0.0.1:0,"
@@ -121,7 +121,7 @@ class WrongProtocolTest {
     @Test
     void theClientsKeyMayBeInOpenSslsTraditionalFormat() throws IOException {
         // Given
-        Authority.Identity ann = authority.client("ann", Instant.now(), LIFE);
+        CertificateAuthority.Identity ann = authority.client("ann", Instant.now(), LIFE);
         var sec1 = new org.bouncycastle.asn1.sec.ECPrivateKey(
                 256, ((ECPrivateKey) ann.key()).getS(), SECObjectIdentifiers.secp256r1);
         StringWriter key = new StringWriter();

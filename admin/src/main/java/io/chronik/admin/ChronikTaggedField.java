@@ -1,0 +1,77 @@
+package io.chronik.admin;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/// What a Chronik node knows beyond Kafka's protocol travels as a tagged field: an empty one in a request asks for it,
+/// and the answer has it under the same tag. So it needs the rights of that request, and other brokers overlook it.
+public final class ChronikTaggedField {
+    /// Far above the tags that Kafka gives to fields. Another format takes another tag.
+    private static final int TAG = 30_040;
+
+    private ChronikTaggedField() {}
+
+    @FunctionalInterface
+    public interface Writing {
+        void to(DataOutput out) throws IOException;
+    }
+
+    @FunctionalInterface
+    public interface Reading<T> {
+        T from(DataInput in) throws IOException;
+    }
+
+    public static <T extends Message> T askIn(T request) {
+        put(request, _ -> {});
+        return request;
+    }
+
+    public static boolean isAskedIn(Message request) {
+        return read(request, _ -> true).isPresent();
+    }
+
+    public static void put(Message message, Writing note) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            note.to(new DataOutputStream(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        message.unknownTaggedFields().add(new RawTaggedField(TAG, bytes.toByteArray()));
+    }
+
+    public static <T> Optional<T> read(Message message, Reading<T> note) {
+        try {
+            for (RawTaggedField field : message.unknownTaggedFields()) {
+                if (field.tag() == TAG)
+                    return Optional.of(note.from(new DataInputStream(new ByteArrayInputStream(field.data()))));
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new Failure("a node's answer cannot be read", e);
+        }
+    }
+
+    public static void writeAll(DataOutput out, Collection<? extends Writing> items) throws IOException {
+        out.writeInt(items.size());
+        for (Writing item : items) item.to(out);
+    }
+
+    public static <T> List<T> readAll(DataInput in, Reading<T> item) throws IOException {
+        List<T> items = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) items.add(item.from(in));
+        return items;
+    }
+}

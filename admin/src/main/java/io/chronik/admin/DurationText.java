@@ -1,0 +1,43 @@
+package io.chronik.admin;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// A length of time as people write it: `90s`, `5m`, `1h`, `7d`.
+public final class DurationText {
+    private static final Pattern PATTERN = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
+
+    private DurationText() {}
+
+    /// Empty when `text` is none.
+    public static Optional<Duration> parse(String text) {
+        Matcher span = PATTERN.matcher(text);
+        if (!span.matches()) {
+            return Optional.empty();
+        }
+        long amount = Long.parseLong(span.group(1));
+        return Optional.of(
+                switch (span.group(2)) {
+                    case "ms" -> Duration.ofMillis(amount);
+                    case "s" -> Duration.ofSeconds(amount);
+                    case "m" -> Duration.ofMinutes(amount);
+                    case "h" -> Duration.ofHours(amount);
+                    default -> Duration.ofDays(amount);
+                });
+    }
+
+    /// Its two largest units, as in `2m13s` and `3h0m`.
+    public static String text(Duration span) {
+        if (span.toMinutes() == 0) {
+            return span.toSeconds() + "s";
+        }
+        if (span.toHours() == 0) {
+            return span.toMinutes() + "m" + span.toSecondsPart() + "s";
+        }
+        return span.toDays() == 0
+                ? span.toHours() + "h" + span.toMinutesPart() + "m"
+                : span.toDays() + "d" + span.toHoursPart() + "h";
+    }
+}

@@ -1,0 +1,57 @@
+package io.chronik.admin.cluster;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.jspecify.annotations.Nullable;
+
+/// All registered nodes in the order of their ids, fenced ones too, and who controls them: null while nobody does.
+public record ClusterNodes(String clusterId, @Nullable Integer controller, List<Node> nodes) {
+    public static ClusterNodes of(Admin admin) {
+        DescribeClusterResult answer = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
+        if (isUnsupported(answer)) {
+            answer = admin.describeCluster();
+        }
+        Node elected = AdminResults.await(answer.controller());
+        return new ClusterNodes(
+                AdminResults.await(answer.clusterId()),
+                elected == null || elected.isEmpty() ? null : Integer.valueOf(elected.id()),
+                AdminResults.await(answer.nodes()).stream()
+                        .sorted(Comparator.comparingInt(Node::id))
+                        .toList());
+    }
+
+    /// Whether the cluster is too old to speak of fenced nodes.
+    private static boolean isUnsupported(DescribeClusterResult answer) {
+        try {
+            var _ = answer.clusterId().get();
+            return false;
+        } catch (ExecutionException e) {
+            return e.getCause() instanceof UnsupportedVersionException;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure("interrupted", e);
+        }
+    }
+
+    /// The node to ask for what is the same on all: the controller, which is never one that has just come.
+    public Node preferredNode() {
+        return active().stream()
+                .filter(node -> Integer.valueOf(node.id()).equals(controller))
+                .findFirst()
+                .or(() -> active().stream().findFirst())
+                .orElseThrow(() -> new Failure("no node serves"));
+    }
+
+    /// The nodes that are not fenced.
+    public List<Node> active() {
+        return nodes.stream().filter(node -> !node.isFenced()).toList();
+    }
+}

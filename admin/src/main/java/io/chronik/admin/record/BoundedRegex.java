@@ -1,0 +1,34 @@
+package io.chronik.admin.record;
+
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import io.chronik.admin.Failure;
+import io.chronik.base.PatternSize;
+import org.jspecify.annotations.Nullable;
+
+/// A regular expression of RE2, whose time grows with its size times that of the text and with nothing else.
+final class BoundedRegex {
+    /// Of that product, for one record: some seconds.
+    private static final long MAX_STEPS = 500_000_000;
+
+    private final Pattern pattern;
+
+    BoundedRegex(String text) {
+        if (PatternSize.isTooLarge(text))
+            throw new Failure("/" + text
+                    + "/ repeats too much: repetitions may add at most 1000 elements; use fewer or smaller {n,m}");
+        try {
+            pattern = Pattern.compile(text);
+        } catch (PatternSyntaxException e) {
+            throw new Failure("/" + text + "/ is no regular expression: " + e.getDescription(), e);
+        }
+    }
+
+    boolean isIn(@Nullable ByteRange run) {
+        if (run == null) return false;
+        if ((long) run.size() * pattern.programSize() > MAX_STEPS)
+            throw new Failure("/" + pattern + "/ would take too long for a record of " + run.size()
+                    + " bytes: its limit is " + MAX_STEPS / pattern.programSize() + " bytes; write a shorter one");
+        return pattern.matcher(run.text()).find();
+    }
+}

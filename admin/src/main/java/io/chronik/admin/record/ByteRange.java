@@ -1,0 +1,32 @@
+package io.chronik.admin.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.jspecify.annotations.Nullable;
+
+/// Bytes `[from, to)` of an array that is somebody else's.
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record ByteRange(byte[] array, int from, int to) {
+    /// What follows its length in `in`; null for a length of -1.
+    static @Nullable ByteRange next(ByteBuffer in) {
+        int size = ByteUtils.readVarint(in);
+        if (size < 0) return null;
+        int from = in.arrayOffset() + in.position();
+        in.position(in.position() + size);
+        return new ByteRange(in.array(), from, from + size);
+    }
+
+    int size() {
+        return to - from;
+    }
+
+    ByteBuffer buffer() {
+        return ByteBuffer.wrap(array, from, size());
+    }
+
+    String text() {
+        return new String(array, from, size(), UTF_8);
+    }
+}

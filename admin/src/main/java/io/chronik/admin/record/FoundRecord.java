@@ -1,0 +1,94 @@
+package io.chronik.admin.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A record to show, or the beginning of each of its parts. `moreHeaders`: some are left out.
+public record FoundRecord(
+        int partition,
+        long offset,
+        long timestamp,
+        @Nullable Payload key,
+        @Nullable Payload value,
+        List<Header> headers,
+        boolean moreHeaders) {
+    private static final int MAX_HEADERS = 1_000;
+    private static final int BYTES_PER_HEADER = 16;
+    private static final int OBJECT_BYTES = 100;
+    private static final int SCRATCH_CHARS = 4_096;
+
+    public record Header(String key, @Nullable Payload value) {}
+
+    /// Has `text` where its bytes are UTF-8, else `base64`. `cut`: that is less than its `size` in bytes.
+    public record Payload(int size, Optional<String> text, Optional<String> base64, boolean cut) {
+        static @Nullable Payload of(@Nullable ByteRange run, int maxBytes) {
+            if (run == null) return null;
+            int shown = Math.min(run.size(), maxBytes);
+            boolean cut = shown < run.size();
+            int textBytes = utf8Bytes(ByteBuffer.wrap(run.array(), run.from(), shown), cut);
+            if (textBytes >= 0) {
+                String text = new String(run.array(), run.from(), textBytes, UTF_8);
+                return new Payload(run.size(), Optional.of(text), Optional.empty(), cut);
+            }
+            byte[] bytes = Arrays.copyOfRange(run.array(), run.from(), run.from() + shown);
+            return new Payload(
+                    run.size(),
+                    Optional.empty(),
+                    Optional.of(Base64.getEncoder().encodeToString(bytes)),
+                    cut);
+        }
+
+        /// The length without a character that is `cut` in two; -1 if the bytes are not UTF-8. Uses little memory.
+        private static int utf8Bytes(ByteBuffer bytes, boolean cut) {
+            int start = bytes.position();
+            CharsetDecoder decoder = UTF_8.newDecoder();
+            CharBuffer scratch = CharBuffer.allocate(Math.clamp(bytes.remaining(), 2, SCRATCH_CHARS));
+            CoderResult result;
+            do {
+                result = decoder.decode(bytes, scratch.clear(), !cut);
+            } while (result.isOverflow());
+            return result.isError() ? -1 : bytes.position() - start;
+        }
+    }
+
+    /// An upper estimate of the heap that this object occupies.
+    public long heapBytes() {
+        long bytes = OBJECT_BYTES + heapBytes(key) + heapBytes(value);
+        for (Header header : headers) bytes += OBJECT_BYTES + 2L * header.key().length() + heapBytes(header.value());
+        return bytes;
+    }
+
+    private static long heapBytes(@Nullable Payload payload) {
+        if (payload == null) return 0;
+        return OBJECT_BYTES + 2L * payload.text().or(payload::base64).orElse("").length();
+    }
+
+    /// The key, the value and all headers together have `maxBytes` each.
+    static FoundRecord of(int partition, RecordView record, int maxBytes) {
+        List<Header> headers = new ArrayList<>();
+        boolean more = record.anyHeader((name, value) -> {
+            int left = maxBytes - (name.to() - record.headers().from()) - headers.size() * BYTES_PER_HEADER;
+            if (left < 0 || headers.size() == MAX_HEADERS) return true;
+            headers.add(new Header(name.text(), Payload.of(value, left)));
+            return false;
+        });
+        return new FoundRecord(
+                partition,
+                record.offset(),
+                record.timestamp(),
+                Payload.of(record.key(), maxBytes),
+                Payload.of(record.value(), maxBytes),
+                headers,
+                more);
+    }
+}

@@ -1,0 +1,118 @@
+package io.chronik.admin.record;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.NodeClient;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.apache.kafka.common.requests.ListOffsetsResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.ProduceResponse;
+
+/// A node, asked about the partitions that it leads.
+public record LeaderClient(NodeClient wire, Node node, IsolationLevel isolation) {
+    /// The last that knows topics by their names.
+    private static final short FETCH_VERSION = 12;
+
+    private static final int APPEND_TIMEOUT_MS = 4_000;
+
+    /// Without those that it does not answer for.
+    public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
+        return offsets(partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
+    }
+
+    private Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, long timestamp) {
+        Map<TopicPartition, ListOffsetsPartition> asked = new HashMap<>();
+        for (TopicPartition each : partitions)
+            asked.put(
+                    each,
+                    new ListOffsetsPartition()
+                            .setPartitionIndex(each.partition())
+                            .setTimestamp(timestamp));
+        var request = ListOffsetsRequest.Builder.forConsumer(false, isolation)
+                .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked));
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (var topic : wire.send(node, request, ListOffsetsResponse.class).topics()) {
+            for (var answer : topic.partitions()) {
+                if (answer.errorCode() == Errors.NONE.code())
+                    offsets.put(new TopicPartition(topic.name(), answer.partitionIndex()), answer.offset());
+            }
+        }
+        return offsets;
+    }
+
+    public PartitionSource log(TopicPartition id) {
+        return new PartitionSource() {
+            @Override
+            public int partition() {
+                return id.partition();
+            }
+
+            @Override
+            public Chunk read(long offset, int maxBytes) {
+                return fetch(id, offset, maxBytes);
+            }
+        };
+    }
+
+    private PartitionSource.Chunk fetch(TopicPartition partition, long offset, int maxBytes) {
+        var asked = new FetchRequest.PartitionData(Uuid.ZERO_UUID, offset, -1, maxBytes, Optional.empty());
+        var request = FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, Map.of(partition, asked))
+                .isolationLevel(isolation)
+                .setMaxBytes(maxBytes);
+        FetchResponseData whole = wire.send(node, request, FetchResponse.class).data();
+        NodeClient.check(whole.errorCode(), null, partition);
+        if (whole.responses().isEmpty()) NodeClient.check(Errors.THROTTLING_QUOTA_EXCEEDED.code(), null, partition);
+        var answer = whole.responses().getFirst().partitions().getFirst();
+        if (answer.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+            long start =
+                    AdminResults.about(partition, offsets(List.of(partition), ListOffsetsRequest.EARLIEST_TIMESTAMP));
+            return offset < start
+                    ? fetch(partition, start, maxBytes)
+                    : new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), start);
+        }
+        NodeClient.check(answer.errorCode(), null, partition);
+        return new PartitionSource.Chunk(
+                (MemoryRecords) FetchResponse.recordsOrFail(answer),
+                requireNonNullElse(answer.abortedTransactions(), List.of()),
+                answer.logStartOffset());
+    }
+
+    /// With acks=all, and never twice. Gives the offset.
+    public long append(TopicIdPartition partition, SimpleRecord record) {
+        var batch = new ProduceRequestData.PartitionProduceData()
+                .setIndex(partition.partition())
+                .setRecords(MemoryRecords.withRecords(Compression.NONE, record));
+        var asked = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(APPEND_TIMEOUT_MS);
+        asked.topicData()
+                .add(new ProduceRequestData.TopicProduceData()
+                        .setName(partition.topic())
+                        .setTopicId(partition.topicId())
+                        .setPartitionData(List.of(batch)));
+        var topics = wire.send(node, ProduceRequest.builder(asked), ProduceResponse.class)
+                .data()
+                .responses();
+        var answer = topics.iterator().next().partitionResponses().getFirst();
+        NodeClient.check(answer.errorCode(), answer.errorMessage(), partition.topicPartition());
+        return answer.baseOffset();
+    }
+}

@@ -1,0 +1,91 @@
+package io.chronik.admin.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.nio.ByteBuffer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.jspecify.annotations.Nullable;
+
+/// A record where it lies in its batch. Unlike Kafka's class it copies nothing, and leaves the headers unread.
+record RecordView(
+        long offset,
+        long timestamp,
+        @Nullable ByteRange key,
+        @Nullable ByteRange value,
+        ByteRange headers) {
+    private static final int MAX_VARINT_BYTES = 5;
+
+    @FunctionalInterface
+    interface HeaderTest {
+        boolean test(ByteRange name, @Nullable ByteRange value);
+    }
+
+    ///     length | attributes 1 | timestamp delta | offset delta | key | value | headers
+    static RecordView next(ByteBuffer in, DefaultRecordBatch batch) {
+        int size = ByteUtils.readVarint(in);
+        int end = in.position() + size;
+        in.get();
+        long created = batch.baseTimestamp() + ByteUtils.readVarlong(in);
+        long offset = batch.baseOffset() + ByteUtils.readVarint(in);
+        ByteRange key = ByteRange.next(in);
+        ByteRange value = ByteRange.next(in);
+        ByteRange headers = new ByteRange(in.array(), in.arrayOffset() + in.position(), in.arrayOffset() + end);
+        in.position(end);
+        return new RecordView(
+                offset,
+                batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : created,
+                key,
+                value,
+                headers);
+    }
+
+    /// Encodes the headers again, as a batch has them.
+    static RecordView of(ConsumerRecord<byte[], byte[]> record) {
+        Header[] headers = record.headers().toArray();
+        int maxBytes = MAX_VARINT_BYTES;
+        for (Header header : headers)
+            maxBytes += 2 * MAX_VARINT_BYTES
+                    + Utils.utf8Length(header.key())
+                    + (header.value() == null ? 0 : header.value().length);
+        ByteBuffer encoded = ByteBuffer.wrap(new byte[maxBytes]);
+        ByteUtils.writeVarint(headers.length, encoded);
+        for (Header header : headers) {
+            write(header.key().getBytes(UTF_8), encoded);
+            write(header.value(), encoded);
+        }
+        return new RecordView(
+                record.offset(),
+                record.timestamp(),
+                whole(record.key()),
+                whole(record.value()),
+                new ByteRange(encoded.array(), 0, encoded.position()));
+    }
+
+    private static void write(byte @Nullable [] bytes, ByteBuffer out) {
+        ByteUtils.writeVarint(bytes == null ? -1 : bytes.length, out);
+        if (bytes != null) out.put(bytes);
+    }
+
+    private static @Nullable ByteRange whole(byte @Nullable [] bytes) {
+        return bytes == null ? null : new ByteRange(bytes, 0, bytes.length);
+    }
+
+    int sizeBytes() {
+        return (key == null ? 0 : key.size()) + (value == null ? 0 : value.size()) + headers.size();
+    }
+
+    boolean anyHeader(HeaderTest test) {
+        if (headers.size() <= 1) return false;
+        ByteBuffer in = headers.buffer();
+        for (int left = ByteUtils.readVarint(in); left > 0; left--) {
+            if (test.test(requireNonNull(ByteRange.next(in)), ByteRange.next(in))) return true;
+        }
+        return false;
+    }
+}

@@ -1,0 +1,54 @@
+package io.chronik.admin.security;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+
+/// A rule, as lists show it.
+public record ListedAcl(
+        String principal,
+        String permission,
+        String operation,
+        String resource,
+        String name,
+        String pattern,
+        String host) {
+    public static ListedAcl of(AclBinding acl) {
+        return new ListedAcl(
+                acl.entry().principal(),
+                acl.entry().permissionType().name(),
+                acl.entry().operation().name(),
+                acl.pattern().resourceType().name(),
+                acl.pattern().name(),
+                acl.pattern().patternType().name(),
+                acl.entry().host());
+    }
+
+    /// By whom and what they are about; what refuses comes first, as it wins.
+    public static List<ListedAcl> sorted(Collection<AclBinding> acls) {
+        return acls.stream()
+                .map(ListedAcl::of)
+                .sorted(Comparator.comparing(ListedAcl::principal)
+                        .thenComparing(ListedAcl::resource)
+                        .thenComparing(ListedAcl::name)
+                        .thenComparing(ListedAcl::permission, Comparator.reverseOrder())
+                        .thenComparing(ListedAcl::toString))
+                .toList();
+    }
+
+    /// None in a cluster that has no authorizer.
+    public static Collection<AclBinding> acls(Admin admin) {
+        try {
+            return AdminResults.await(admin.describeAcls(AclBindingFilter.ANY).values());
+        } catch (Failure e) {
+            if (e.getCause() instanceof SecurityDisabledException) return List.of();
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.chronik.admin.transaction;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.transaction.PartitionTransaction.Writer;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TransactionDescription;
+import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
+
+/// The open transactions that coordinators know, by transactional id.
+final class CoordinatedTransactions {
+    private final Map<String, TransactionDescription> open;
+    private final Map<Writer, String> owners = new HashMap<>();
+
+    CoordinatedTransactions(Map<String, TransactionDescription> open) {
+        this.open = open;
+        open.forEach((id, transaction) -> transaction
+                .topicPartitions()
+                .forEach(partition -> owners.put(new Writer(transaction.producerId(), partition), id)));
+    }
+
+    /// Of those listed, the ones that are open. They are asked for one by one: some end meanwhile.
+    static CoordinatedTransactions of(Admin admin, Collection<TransactionListing> listings) {
+        List<String> ids = listings.stream()
+                .filter(listing -> TransactionStatus.of(listing.state()).isOpen())
+                .map(TransactionListing::transactionalId)
+                .toList();
+        var answers = admin.describeTransactions(ids);
+        Map<String, TransactionDescription> open = new TreeMap<>();
+        for (String id : ids) {
+            try {
+                TransactionDescription found = AdminResults.await(answers.description(id));
+                if (TransactionStatus.of(found.state()).isOpen()) {
+                    open.put(id, found);
+                }
+            } catch (Failure e) {
+                if (!(e.getCause() instanceof TransactionalIdNotFoundException)) {
+                    throw e;
+                }
+            }
+        }
+        return new CoordinatedTransactions(open);
+    }
+
+    /// As far as one producer is concerned.
+    static CoordinatedTransactions of(Admin admin, long producerId) {
+        var options = new ListTransactionsOptions().filterProducerIds(Set.of(producerId));
+        return of(admin, AdminResults.await(admin.listTransactions(options).all()));
+    }
+
+    Map<String, TransactionDescription> open() {
+        return open;
+    }
+
+    /// The transactional id with which this will end.
+    Optional<String> owner(Writer writer) {
+        return Optional.ofNullable(owners.get(writer));
+    }
+}

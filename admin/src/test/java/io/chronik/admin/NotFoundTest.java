@@ -1,0 +1,28 @@
+package io.chronik.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.junit.jupiter.api.Test;
+
+class NotFoundTest {
+    @Test
+    void whatIsMissingIsNamedWithWhatIsNearIt() {
+        assertThat(NotFound.missing(NotFound.Kind.topic, "orderz", List.of("orders", "x")))
+                .isEqualTo("there is no topic orderz; did you mean orders?");
+        assertThat(NotFound.missing(NotFound.Kind.group, "billing", List.of()))
+                .isEqualTo("there is no group billing; `chronik group list` shows what there is");
+        assertThat(NotFound.node(7, List.of(new Node(3, "h", 1), new Node(1, "h", 1))))
+                .hasMessage("there is no node 7; this cluster has 1, 3");
+    }
+
+    @Test
+    void onlyAnAnswerIsARefusal() {
+        assertThat(NotFound.isErrorResponse(new UnknownTopicOrPartitionException()))
+                .isTrue();
+        assertThat(NotFound.isErrorResponse(new TimeoutException())).isFalse();
+    }
+}

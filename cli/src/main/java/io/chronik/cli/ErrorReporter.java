@@ -1,0 +1,85 @@
+package io.chronik.cli;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.DidYouMean;
+import io.chronik.cli.client.CommandGroup;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.TimeoutDiagnosis;
+import io.chronik.cli.output.OneLine;
+import java.io.PrintWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// One line on stderr for whatever went wrong: `chronik: what`. Exit code 1 for a failure, 2 for a usage error. A stack
+/// trace only with `--debug`.
+final class ErrorReporter implements IExecutionExceptionHandler, IParameterExceptionHandler {
+    @Override
+    public int handleExecutionException(Exception error, CommandLine command, ParseResult parsed) {
+        PrintWriter err = command.getErr();
+        command.getOut().flush();
+        err.println("chronik: " + OneLine.of(reason(error, command.getCommandSpec())));
+        if (parsed.originalArgs().contains("--debug")) {
+            error.printStackTrace(err);
+        }
+        err.flush();
+        return CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private static String reason(Exception error, CommandSpec spec) {
+        Optional<ConnectionOptions> connection = spec.mixins().values().stream()
+                .map(CommandSpec::userObject)
+                .filter(ConnectionOptions.class::isInstance)
+                .map(ConnectionOptions.class::cast)
+                .findFirst();
+        return connection.isPresent() && TimeoutDiagnosis.isTimeout(error)
+                ? TimeoutDiagnosis.reason(connection.get())
+                : AdminResults.reason(error);
+    }
+
+    @Override
+    public int handleParseException(ParameterException error, String[] args) {
+        CommandLine command = error.getCommandLine();
+        PrintWriter err = command.getErr();
+        err.println("chronik: " + message(error) + " (see "
+                + command.getCommandSpec().qualifiedName() + " --help)");
+        if (Arrays.asList(args).contains("--debug")) {
+            error.printStackTrace(err);
+        }
+        err.flush();
+        return CommandLine.ExitCode.USAGE;
+    }
+
+    private static String message(ParameterException error) {
+        if (error instanceof UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            return unknown(
+                    unmatched.getUnmatched().getFirst(),
+                    unmatched.getCommandLine().getCommandSpec());
+        }
+        return String.valueOf(error.getMessage()).lines().findFirst().orElse("");
+    }
+
+    /// An option, a command, or one argument too many.
+    private static String unknown(String written, CommandSpec spec) {
+        if (written.startsWith("-")) {
+            String name = written.replaceFirst("=.*", "");
+            List<String> options = spec.options().stream()
+                    .filter(option -> !option.hidden())
+                    .map(option -> option.longestName())
+                    .toList();
+            return "there is no option " + OneLine.of(name) + DidYouMean.among(options, name);
+        }
+        List<String> commands = CommandGroup.commands(spec);
+        return commands.isEmpty()
+                ? "there is one argument too many: " + OneLine.of(written)
+                : "there is no command " + OneLine.of(written) + DidYouMean.among(commands, written);
+    }
+}

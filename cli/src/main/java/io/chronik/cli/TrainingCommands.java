@@ -1,0 +1,44 @@
+package io.chronik.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// The commands whose classes are worth archiving, run in this process. `directory` is for their files.
+record TrainingCommands(Path directory) {
+    void run(String bootstrap) throws IOException {
+        Path input = Files.writeString(input(), "k:v\nk:w\n");
+        command("--help");
+        command("version");
+        command("topic", "create", "t", "-p", "1", "-b", bootstrap);
+        command("produce", "t", "-K", ":", "-f", input.toString(), "-b", bootstrap);
+        command("topic", "list", "-b", bootstrap, "-o", "json");
+        command("topic", "describe", "t", "-b", bootstrap);
+        command("consume", "t", "-e", "-b", bootstrap);
+        command("consume", "t", "-g", "g", "-n", "1", "-b", bootstrap);
+        command("group", "list", "-b", bootstrap);
+        command("group", "describe", "g", "-b", bootstrap);
+        command("cluster", "status", "-b", bootstrap);
+        command("health", "-b", bootstrap);
+        command("completion", "names", "topics", "-b", bootstrap);
+    }
+
+    /// Against a cluster that has lost a node.
+    void runWithoutOne(String bootstrap) {
+        command("produce", "t", "-f", input().toString(), "-b", bootstrap);
+        command("consume", "t", "-g", "g", "-n", "1", "-b", bootstrap);
+        command("node", "list", "-b", bootstrap);
+        command("cluster", "health", "-b", bootstrap);
+    }
+
+    Path input() {
+        return directory.resolve("input");
+    }
+
+    static void command(String... args) {
+        PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        Chronik.commandLine(args).setOut(nowhere).setErr(nowhere).execute(args);
+    }
+}

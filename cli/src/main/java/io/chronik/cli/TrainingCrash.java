@@ -1,0 +1,62 @@
+package io.chronik.cli;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/// What a [NodeRehearsal] starts a node on to have the classes of a recovery: the files of one that was killed under
+/// load.
+final class TrainingCrash {
+    private static final String TOPIC = "busy";
+    private static final int PARTITIONS = 2;
+
+    /// Enough for a commit journal.
+    private static final int SMALL_ROUNDS = 300;
+
+    /// Enough for logs that are written past the page cache.
+    private static final int LARGE_ROUNDS = 8;
+
+    private static final int LARGE_BYTES = 400_000;
+
+    private TrainingCrash() {}
+
+    /// Keeps the node at `bootstrap` busy, and copies its `data` while it runs.
+    static void leave(String bootstrap, Path data, Path copy) throws IOException {
+        TrainingCommands.command("topic", "create", TOPIC, "-p", Integer.toString(PARTITIONS), "-b", bootstrap);
+        Map<String, Object> settings = Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
+        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (int round = 0; round < SMALL_ROUNDS + LARGE_ROUNDS; round++) {
+                byte[] value = new byte[round < SMALL_ROUNDS ? 1 : LARGE_BYTES];
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    var _ = producer.send(new ProducerRecord<>(TOPIC, partition, null, value));
+                }
+                producer.flush();
+            }
+        }
+        copy(data, copy);
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try {
+            Files.copy(from, to);
+            if (!Files.isDirectory(to)) return;
+            for (Path each : list(from)) copy(each, to.resolve(each.getFileName()));
+        } catch (NoSuchFileException renamedMeanwhile) {
+            // A kill leaves such gaps, too.
+        }
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.toList();
+        }
+    }
+}

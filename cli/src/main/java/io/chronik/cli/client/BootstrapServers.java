@@ -1,0 +1,89 @@
+package io.chronik.cli.client;
+
+import io.chronik.admin.Failure;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.utils.Utils;
+
+/// The nodes to connect to first, as somebody wrote them. `origin` is where, for messages.
+record BootstrapServers(String origin, String text) {
+    private static final int CONNECT_TIMEOUT_MS = 3_000;
+
+    /// HOST:PORT texts that Kafka's clients take.
+    ///
+    /// @throws IllegalArgumentException with what is wrong and what is right, in one line
+    List<String> addresses() {
+        List<String> addresses = new ArrayList<>();
+        for (String part : text.strip().split("\\s*,\\s*", -1)) {
+            if (part.isEmpty()) continue; // a comma too many
+            if (Utils.getHost(part) == null || Utils.getPort(part) == null)
+                throw new IllegalArgumentException(origin + " " + text + ": " + problem(part));
+            int port = Utils.getPort(part);
+            if (port < 1 || port > 65_535)
+                throw new IllegalArgumentException(
+                        origin + " " + text + ": the port " + port + " is not between 1 and 65535");
+            addresses.add(part);
+        }
+        if (addresses.isEmpty())
+            throw new IllegalArgumentException(origin + " names no node; write HOST:PORT, as in localhost:9092");
+        return addresses;
+    }
+
+    private static String problem(String part) {
+        if (part.matches(".*\\s.*")) return "write a comma between nodes: " + part.replaceAll("\\s+", ",");
+        if (part.matches("[\\w.-]+")) return part + " has no port; write " + part + ":9092";
+        return part + " is not HOST:PORT, as in localhost:9092";
+    }
+
+    /// Kafka's clients try a refused connection again until their timeout; a person wants to know at once. `mismatch`
+    /// gets each new connection with its host name, and says why the client cannot use that listener.
+    void requireListener(BiFunction<Socket, String, Optional<String>> mismatch) {
+        List<String> reasons = new ArrayList<>();
+        List<String> mismatches = new ArrayList<>();
+        IOException last = null;
+        for (String address : addresses()) {
+            try (Socket socket = connect(address)) {
+                Optional<String> found = mismatch.apply(socket, Utils.getHost(address));
+                if (found.isEmpty()) return;
+                mismatches.add(found.get());
+            } catch (IOException e) {
+                last = e;
+                reasons.add(address + ": " + reason(e));
+            }
+        }
+        if (!mismatches.isEmpty()) throw new Failure(mismatches.getFirst());
+        throw new Failure(
+                "cannot connect to " + String.join("; ", reasons)
+                        + "; start a node with `chronik start`, or name one with -b HOST:PORT or CHRONIK_BOOTSTRAP",
+                last);
+    }
+
+    private static Socket connect(String address) throws IOException {
+        IOException last = new UnknownHostException(address);
+        for (InetAddress host : InetAddress.getAllByName(Utils.getHost(address))) {
+            Socket socket = new Socket();
+            try {
+                socket.connect(new InetSocketAddress(host, Utils.getPort(address)), CONNECT_TIMEOUT_MS);
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                last = e;
+            }
+        }
+        throw last;
+    }
+
+    private static String reason(IOException e) {
+        if (e instanceof UnknownHostException) return "unknown host";
+        String message = e.getMessage();
+        return message == null ? e.getClass().getSimpleName() : message.toLowerCase(Locale.ROOT);
+    }
+}

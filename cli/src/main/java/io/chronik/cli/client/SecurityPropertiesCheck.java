@@ -1,0 +1,105 @@
+package io.chronik.cli.client;
+
+import io.chronik.admin.Failure;
+import io.chronik.server.text.TextFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.apache.kafka.common.config.SslConfigs;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
+
+/// What is wrong with the properties for TLS and a login, found before a client finds it: the clients pass over some of
+/// it and then come as somebody else than was meant, and say of the rest what a stack trace says.
+final class SecurityPropertiesCheck {
+    private static final String PROTOCOL = "security.protocol";
+    private static final int BEGINNING_BYTES = 4_096;
+
+    private final ClientProperties properties;
+    private final Map<String, String> values;
+    private final List<String> problems = new ArrayList<>();
+
+    private SecurityPropertiesCheck(ClientProperties properties) {
+        this.properties = properties;
+        this.values = properties.values();
+    }
+
+    /// @throws Failure that names each problem with its place, and no secret
+    static void of(ClientProperties properties) {
+        SecurityPropertiesCheck check = new SecurityPropertiesCheck(properties);
+        check.checkProtocol();
+        check.checkLogin();
+        check.checkStore("truststore", SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
+        check.checkStore("keystore", SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
+        if (!check.problems.isEmpty()) throw new Failure(String.join("; ", check.problems));
+    }
+
+    /// Without it, everything else about TLS and logins is passed over.
+    private void checkProtocol() {
+        if (values.containsKey(PROTOCOL)) return;
+        boolean encrypts = values.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
+                || values.containsKey(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG);
+        if (values.containsKey(SaslConfigs.SASL_JAAS_CONFIG)) {
+            add(SaslConfigs.SASL_JAAS_CONFIG, "only counts with " + PROTOCOL + "=SASL_SSL; add that");
+        } else if (encrypts) {
+            String name = values.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
+                    ? SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG
+                    : SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG;
+            add(name, "only counts with " + PROTOCOL + "=SSL, or SASL_SSL for a login with a password; add one");
+        }
+    }
+
+    private void checkLogin() {
+        String login = values.get(SaslConfigs.SASL_JAAS_CONFIG);
+        if (!values.getOrDefault(PROTOCOL, "").startsWith("SASL_") || login == null) return;
+        if (!values.containsKey(SaslConfigs.SASL_MECHANISM) && !login.contains("Krb5")) {
+            add(
+                    SaslConfigs.SASL_JAAS_CONFIG,
+                    "needs " + SaslConfigs.SASL_MECHANISM + ", as in SCRAM-SHA-512; add that");
+        }
+        try {
+            var _ = JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(login)));
+        } catch (IllegalArgumentException | KafkaException e) {
+            // What is quoted there may be a part of the password.
+            String cause = String.valueOf(e.getMessage()).replaceAll("'.*'", "a word");
+            add(
+                    SaslConfigs.SASL_JAAS_CONFIG,
+                    cause + "; write it as in"
+                            + " org.apache.kafka.common.security.scram.ScramLoginModule required username=\"ann\""
+                            + " password=\"...\";");
+        }
+    }
+
+    private void checkStore(String store, String name) {
+        String file = values.get(name);
+        if (file == null) return;
+        String type = "ssl." + store + ".type";
+        try {
+            boolean isPem = isPem(Path.of(file));
+            if (isPem && !values.getOrDefault(type, "JKS").equalsIgnoreCase("PEM")) {
+                add(name, file + " is in PEM format; add " + type + "=PEM");
+            } else if (!isPem && values.getOrDefault(type, "").equalsIgnoreCase("PEM")) {
+                add(name, file + " is not in PEM format, as " + type + " says");
+            }
+        } catch (IOException e) {
+            add(name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean isPem(Path file) throws IOException {
+        InputStream opened = TextFile.open(file);
+        try (opened) {
+            return new String(opened.readNBytes(BEGINNING_BYTES), StandardCharsets.ISO_8859_1).contains("-----BEGIN ");
+        }
+    }
+
+    private void add(String name, String problem) {
+        problems.add(properties.place(name) + ": " + name + ": " + problem);
+    }
+}

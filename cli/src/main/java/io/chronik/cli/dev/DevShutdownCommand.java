@@ -1,0 +1,88 @@
+package io.chronik.cli.dev;
+
+import io.chronik.admin.Failure;
+import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.Output;
+import io.chronik.cli.output.Table;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// A command that ends nodes of a development cluster.
+abstract class DevShutdownCommand implements Callable<Integer> {
+    private static final long PATIENCE_SECONDS = 30;
+    private static final long POLL_MS = 20;
+
+    private record Stopped(int id, String status) {}
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Mixin
+    @SuppressWarnings("unused") // read by picocli
+    private final HelpOption help = new HelpOption();
+
+    @Option(
+            names = {"-d", "--dir"},
+            paramLabel = "DIR",
+            defaultValue = "chronik-dev",
+            description = "The directory of the cluster (default: ./${DEFAULT-VALUE}).")
+    private Path directory = Path.of("chronik-dev");
+
+    Path home() {
+        return directory.toAbsolutePath().normalize();
+    }
+
+    DevClusterFile file() {
+        return DevClusterFile.read(home())
+                .orElseThrow(() -> new Failure("there is no " + directory.resolve(DevClusterFile.NAME)
+                        + "; name the directory of the cluster with --dir"));
+    }
+
+    /// All `chosen` ones at once; prints what has become of each.
+    void end(DevClusterFile file, Predicate<DevNode> chosen, boolean kill) {
+        List<DevNode> nodes = file.nodes().stream().filter(chosen).toList();
+        Map<Integer, ProcessHandle> running = new TreeMap<>();
+        nodes.forEach(node -> node.process().ifPresent(process -> running.put(node.id(), process)));
+        running.values().forEach(kill ? ProcessHandle::destroyForcibly : ProcessHandle::destroy);
+        List<Stopped> stopped = new ArrayList<>();
+        for (DevNode node : nodes) {
+            ProcessHandle process = running.get(node.id());
+            stopped.add(new Stopped(node.id(), process == null ? "was not running" : await(node, process, kill)));
+        }
+        new DevClusterFile(
+                        file.founders(),
+                        file.nodes().stream()
+                                .map(node -> chosen.test(node) ? node.stopped() : node)
+                                .toList())
+                .write(home());
+        Table table = new Table("NODE", "STATUS");
+        stopped.forEach(node -> table.row(node.id, node.status));
+        output.show(stopped, table::print);
+    }
+
+    /// Not by `onExit`: that waits for somebody to ask about the process, too.
+    private static String await(DevNode node, ProcessHandle process, boolean kill) {
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        try {
+            while (node.process().isPresent()) {
+                if (System.nanoTime() > deadlineNs) {
+                    boolean _ = process.destroyForcibly();
+                    return "killed after " + PATIENCE_SECONDS + " s";
+                }
+                TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            }
+            return kill ? "killed" : "stopped";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure("interrupted", e);
+        }
+    }
+}

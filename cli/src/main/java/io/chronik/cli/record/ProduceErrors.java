@@ -1,0 +1,103 @@
+package io.chronik.cli.record;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.TimeoutDiagnosis;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.record.internal.AbstractRecords;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/// Says why a record was not taken: what about it, which limit, and where that is raised. Asks the cluster for what the
+/// producer does not tell.
+final class ProduceErrors {
+    private static final String MAX_REQUEST_SIZE = "max.request.size";
+
+    private final ConnectionOptions connection;
+
+    ProduceErrors(ConnectionOptions connection) {
+        this.connection = connection;
+    }
+
+    String reason(ProducerRecord<byte[], byte[]> record, Exception error) {
+        try {
+            return switch (error) {
+                case RecordTooLargeException _ when isOurs(error) -> tooLargeToSend(sizeBytes(record));
+                case RecordTooLargeException _ ->
+                    tooLarge(
+                            record.topic(), sizeBytes(record), "max.message.bytes", limit(record, "max.message.bytes"));
+                case RecordBatchTooLargeException _ ->
+                    tooLarge(record.topic(), sizeBytes(record), "segment.bytes", limit(record, "segment.bytes"));
+                case TimeoutException _ -> unanswered(record);
+                default -> AdminResults.reason(error);
+            };
+        } catch (Failure failure) {
+            return TimeoutDiagnosis.isTimeout(failure)
+                    ? TimeoutDiagnosis.reason(connection)
+                    : String.valueOf(failure.getMessage());
+        }
+    }
+
+    /// Of a batch with nothing but this record, before compression: what limits are about.
+    static long sizeBytes(ProducerRecord<byte[], byte[]> record) {
+        return AbstractRecords.estimateSizeInBytesUpperBound(
+                RecordBatch.CURRENT_MAGIC_VALUE,
+                CompressionType.NONE,
+                record.key(),
+                record.value(),
+                record.headers().toArray());
+    }
+
+    static String tooLarge(String topic, long sizeBytes, String setting, String limit) {
+        return "a record of " + sizeBytes + " bytes is too large for topic " + topic + ": its " + setting + " is "
+                + limit
+                + "; raise it with `chronik topic alter " + topic + " -c " + setting + "=" + sizeBytes
+                + "`, or compress with -z zstd";
+    }
+
+    /// The producer's own limit counts before compression.
+    private static boolean isOurs(Exception error) {
+        String message = String.valueOf(error.getMessage());
+        return message.contains(MAX_REQUEST_SIZE) || message.contains("buffer.memory");
+    }
+
+    private static String tooLargeToSend(long sizeBytes) {
+        return "a record of " + sizeBytes + " bytes is more than this command sends; raise that with -X "
+                + MAX_REQUEST_SIZE + "=" + sizeBytes + " -X buffer.memory=" + 2 * sizeBytes;
+    }
+
+    private String limit(ProducerRecord<byte[], byte[]> record, String setting) {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, record.topic());
+        try (Admin admin = connection.admin()) {
+            return AdminResults.await(AdminResults.about(
+                            topic, admin.describeConfigs(List.of(topic)).values()))
+                    .get(setting)
+                    .value();
+        }
+    }
+
+    /// The producer waits as well for a topic or a partition that does not exist.
+    private String unanswered(ProducerRecord<byte[], byte[]> record) {
+        Integer partition = record.partition();
+        try (Admin admin = connection.admin()) {
+            int count = Topics.named(admin, List.of(record.topic()))
+                    .values()
+                    .iterator()
+                    .next()
+                    .partitions()
+                    .size();
+            if (partition != null && partition >= count) {
+                return "topic " + record.topic() + " has no partition " + partition + "; it has " + count;
+            }
+        }
+        return TimeoutDiagnosis.reason(connection);
+    }
+}

@@ -1,0 +1,139 @@
+package io.chronik.cli.security.acl;
+
+import io.chronik.admin.DidYouMean;
+import io.chronik.metadata.security.AclHost;
+import io.chronik.server.api.AuthorizedOperations;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/// Kafka's words for rights, as people write them: `AlterConfigs`, `alter-configs` and `ALTER_CONFIGS` are the same.
+/// Pure.
+final class AclSyntax {
+    static final String OPERATIONS = "read|write|create|delete|alter|describe|all|...";
+    private static final Pattern TYPED = Pattern.compile("[A-Za-z]+:.+", Pattern.DOTALL);
+
+    /// Something that rights are about. There is one cluster, and its name is always the same.
+    record AclResource(ResourceType type, String name) {
+        @Override
+        public String toString() {
+            return type.name().toLowerCase(Locale.ROOT) + (type == ResourceType.CLUSTER ? "" : ":" + name);
+        }
+    }
+
+    private AclSyntax() {}
+
+    /// `ann` is `User:ann`; whoever writes a type means it.
+    static String principal(String written) {
+        return TYPED.matcher(written).matches() ? written : KafkaPrincipal.USER_TYPE + ":" + written;
+    }
+
+    static AclOperation operation(String written) {
+        List<AclOperation> known = Arrays.stream(AclOperation.values())
+                .filter(operation -> operation != AclOperation.UNKNOWN && operation != AclOperation.ANY)
+                .toList();
+        return known.stream()
+                .filter(operation -> plain(operation.name()).equals(plain(written)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no operation " + written
+                        + offer(known.stream().map(AclSyntax::lower).toList(), written)));
+    }
+
+    /// `topic:orders`, `cluster`.
+    static AclResource target(String written) {
+        int colon = written.indexOf(':');
+        String kind = colon < 0 ? written : written.substring(0, colon);
+        String name = colon < 0 ? "" : written.substring(colon + 1);
+        ResourceType type = AuthorizedOperations.OF.keySet().stream()
+                .filter(known -> plain(known.name()).equals(plain(kind)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        written + " is no resource: write KIND:NAME, as in topic:orders, with "
+                                + AuthorizedOperations.OF.keySet().stream()
+                                        .map(AclSyntax::lower)
+                                        .sorted()
+                                        .collect(Collectors.joining(", "))));
+        if (type == ResourceType.CLUSTER) {
+            if (!name.isEmpty() && !name.equals(Resource.CLUSTER_NAME))
+                throw new IllegalArgumentException("there is one cluster: write cluster, without a name");
+            return new AclResource(type, Resource.CLUSTER_NAME);
+        }
+        if (name.isEmpty())
+            throw new IllegalArgumentException(written + " has no name: write " + lower(type) + ":NAME");
+        return new AclResource(type, name);
+    }
+
+    /// Refuses what Kafka has no use for: nobody ever asks whether somebody may write a group.
+    static void requireFit(AclOperation operation, AclResource target) {
+        var possible = AuthorizedOperations.OF.get(target.type);
+        if (operation == AclOperation.ALL || possible == null || possible.contains(operation)) return;
+        throw new IllegalArgumentException("nobody can " + lower(operation) + " a " + lower(target.type) + "; there is "
+                + possible.stream().map(AclSyntax::lower).sorted().collect(Collectors.joining(", ")) + ", all");
+    }
+
+    /// The address that a node sees for a client at `written`: an IP address in any notation, or a host name. `*` is a
+    /// client that only ACLs for all hosts apply to.
+    static String clientAddress(String written) {
+        if (written.equals(AclHost.ANY)) return written;
+        if (AclHost.isRange(written))
+            throw new IllegalArgumentException("--host takes one client's address, not the range " + written);
+        try {
+            return InetAddress.getByName(written).getHostAddress();
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("--host " + written + " is not an IP address or a known host name", e);
+        }
+    }
+
+    /// The host of a new ACL, with an IP address written as nodes compare it.
+    static String aclHost(String written) {
+        if (AclHost.rejection(written).isPresent())
+            throw new IllegalArgumentException(
+                    "--host " + AclHost.whyNeverMatches(written).orElse(written));
+        return AclHost.canonical(written);
+    }
+
+    static String lower(Enum<?> word) {
+        return word.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static String plain(String word) {
+        return word.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+    }
+
+    private static String offer(List<String> words, String written) {
+        String near = DidYouMean.among(words, written);
+        return near.isEmpty() ? "; there is " + String.join(", ", words) : near;
+    }
+
+    static final class OperationConverter implements ITypeConverter<AclOperation> {
+        @Override
+        public AclOperation convert(String written) {
+            return converted(() -> operation(written));
+        }
+    }
+
+    static final class ResourceConverter implements ITypeConverter<AclResource> {
+        @Override
+        public AclResource convert(String written) {
+            return converted(() -> target(written));
+        }
+    }
+
+    private static <T> T converted(java.util.function.Supplier<T> word) {
+        try {
+            return word.get();
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package io.chronik.cli.security.check;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.cluster.BrokerSettings;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.security.UserAdmin;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.TlsProbe;
+import io.chronik.cli.cluster.NodeAdminClients;
+import io.chronik.cli.security.acl.ClusterAuthorization;
+import io.chronik.server.security.rights.SecurityState;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
+
+/// What a cluster says of itself, and shows to whoever connects.
+///
+/// @param groups empty while a node is not reached, as each knows only its own
+/// @param users who can log in with a password
+/// @param authorities whom all nodes trust
+record ObservedSecurity(
+        SecurityState rules,
+        List<NodeView> nodes,
+        Set<String> topics,
+        Optional<Set<String>> groups,
+        Set<String> users,
+        List<X509Certificate> authorities) {
+    /// @param shown the certificate that clients see at the node's address; empty without TLS
+    record NodeView(int id, Map<String, String> settings, Optional<X509Certificate> shown) {}
+
+    static ObservedSecurity of(Admin admin, ConnectionOptions connection) {
+        SecurityState rules = ClusterAuthorization.of(admin);
+        List<NodeView> nodes;
+        try (NodeAdminClients admins = new NodeAdminClients(admin, connection)) {
+            nodes = ClusterNodes.of(admin).active().stream()
+                    .map(node -> new NodeView(
+                            node.id(),
+                            BrokerSettings.of(admins.to(node, rules.mode()), node.id()),
+                            shown(node.host(), node.port())))
+                    .toList();
+        }
+        return new ObservedSecurity(
+                rules,
+                nodes,
+                Set.copyOf(AdminResults.await(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names())),
+                nodes.stream().allMatch(node -> node.shown.isPresent()) || !connection.isEncrypted()
+                        ? Optional.of(groups(admin))
+                        : Optional.empty(),
+                UserAdmin.all(admin).stream()
+                        .map(UserScramCredentialsDescription::name)
+                        .collect(Collectors.toSet()),
+                authorities(nodes));
+    }
+
+    private static Set<String> groups(Admin admin) {
+        return AdminResults.await(admin.listGroups().all()).stream()
+                .map(GroupListing::groupId)
+                .collect(Collectors.toSet());
+    }
+
+    private static Optional<X509Certificate> shown(String host, int port) {
+        try {
+            return TlsProbe.certificates(host, port).stream().findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<X509Certificate> authorities(List<NodeView> nodes) {
+        String text = nodes.isEmpty() ? "" : nodes.getFirst().settings.getOrDefault("chronik.tls.authorities", "");
+        try {
+            return CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (CertificateException e) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package io.chronik.cli.security.tls;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.BrokerSettings;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.client.TlsProbe;
+import io.chronik.cli.cluster.NodeAdminClients;
+import io.chronik.metadata.security.SecurityMode;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
+import org.jspecify.annotations.Nullable;
+
+/// Gives the nodes of a cluster what the authority in the administrator's directory says. Each step looks first at what
+/// is there, so all can be repeated.
+final class ClusterTlsSetup implements AutoCloseable {
+    private static final String AUTHORITIES = "chronik.tls.authorities";
+    private static final String CERTIFICATE = "chronik.tls.certificate";
+    private static final String REQUEST = "chronik.tls.request";
+    private static final int FINGERPRINT_SHOWN = 16;
+
+    /// A certificate that ends sooner is made anew.
+    static final Duration SOON = Duration.ofDays(30);
+
+    private final Admin admin;
+    private final NodeAdminClients nodes;
+    private final ClusterNodes members;
+    private final SecurityDirectory keeping;
+    private final StepLog steps;
+    private final Instant now;
+    /// What each node has to show.
+    private final Map<Integer, X509Certificate> given = new HashMap<>();
+
+    ClusterTlsSetup(Admin admin, ConnectionOptions connection, SecurityDirectory keeping, StepLog steps, Instant now) {
+        this.admin = admin;
+        this.nodes = new NodeAdminClients(admin, connection);
+        this.members = ClusterNodes.of(admin);
+        this.keeping = keeping;
+        this.steps = steps;
+        this.now = now;
+        if (!members.clusterId().matches("[\\w.~-]{1,64}"))
+            throw new Failure("the cluster's id " + members.clusterId() + " cannot stand in a certificate, which takes"
+                    + " letters, digits and . _ ~ - in it");
+    }
+
+    /// HOST:PORT of each node, as clients are told them.
+    String bootstrap() {
+        return members.active().stream().map(ConnectionOptions::address).collect(Collectors.joining(","));
+    }
+
+    String mode() {
+        return SecurityMode.of(BrokerSettings.of(admin, members.preferredNode().id()));
+    }
+
+    /// Those of each node that serves.
+    List<Map<String, String>> settings() {
+        String mode = mode();
+        return members.active().stream()
+                .map(node -> BrokerSettings.of(nodes.to(node, mode), node.id()))
+                .toList();
+    }
+
+    /// The authority in the directory, which must be that of this cluster.
+    Optional<CertificateAuthority> authority() {
+        Optional<CertificateAuthority> known = keeping.authority();
+        known.ifPresent(authority -> {
+            if (!authority.clusterId().equals(members.clusterId()))
+                throw new Failure(keeping + " belongs to the cluster " + authority.clusterId() + ", and this one is "
+                        + members.clusterId() + "; name another directory with --directory");
+            if (authority.certificate().getNotAfter().toInstant().isBefore(now))
+                throw new Failure("the authority in " + keeping + " has ended; remove "
+                        + keeping.file(SecurityDirectory.AUTHORITY)
+                        + " and run `chronik security init` for another one");
+        });
+        return known;
+    }
+
+    CertificateAuthority authorityOrNew() {
+        Optional<CertificateAuthority> known = authority();
+        if (known.isPresent()) {
+            steps.report("authority", "is there: " + keeping.file(SecurityDirectory.AUTHORITY));
+            return known.get();
+        }
+        CertificateAuthority made = CertificateAuthority.make(members.clusterId(), now);
+        keeping.save(made);
+        steps.report(
+                "authority",
+                "made: " + keeping.file(SecurityDirectory.AUTHORITY) + "; who has this file can let in anybody");
+        return made;
+    }
+
+    /// Adds the authorities to those that the nodes trust.
+    void trust(CertificateAuthority authority) {
+        List<X509Certificate> before = trusted();
+        if (before.containsAll(authority.trusted())) {
+            steps.report("nodes", "trust the authority already");
+            return;
+        }
+        List<X509Certificate> all = new ArrayList<>(authority.trusted());
+        before.stream().filter(one -> !all.contains(one)).forEach(all::add);
+        BrokerSettings.setForAll(admin, AUTHORITIES, Pems.text(all));
+        steps.report("nodes", "trust the authority");
+    }
+
+    /// They trust this authority, and no other.
+    void trustOnly(CertificateAuthority authority) {
+        List<X509Certificate> others = new ArrayList<>(trusted());
+        others.removeAll(authority.trusted());
+        BrokerSettings.setForAll(admin, AUTHORITIES, Pems.text(authority.trusted()));
+        steps.report("nodes", "trust this authority alone");
+        others.forEach(other ->
+                steps.report("", "no more: " + other.getSubjectX500Principal().getName()));
+    }
+
+    private List<X509Certificate> trusted() {
+        return certificates(BrokerSettings.of(admin, members.preferredNode().id()), AUTHORITIES);
+    }
+
+    private static List<X509Certificate> certificates(Map<String, String> settings, String name) {
+        String text = settings.getOrDefault(name, "");
+        return text.isBlank() ? List.of() : Pems.certificates(text, name);
+    }
+
+    /// Signs what each node asks for. Unless they are `renewed`, good certificates stay.
+    void certify(CertificateAuthority authority, Collection<String> moreHosts, Duration life, boolean renewed) {
+        String mode = mode();
+        for (Node node : members.active()) {
+            Admin own = nodes.to(node, mode);
+            NodeCertificateRequest request =
+                    NodeCertificateRequest.read(request(own, node.id()), members.clusterId(), node.id());
+            List<X509Certificate> before = certificates(BrokerSettings.of(own, node.id()), CERTIFICATE);
+            Set<String> hosts = CertificateHosts.all(
+                    request.hosts(),
+                    List.of(node.host()),
+                    moreHosts,
+                    before.isEmpty() ? List.of() : CertificateHosts.of(before.getFirst()));
+            boolean isGood = !renewed && !before.isEmpty() && isGood(before.getFirst(), authority, request, hosts);
+            List<X509Certificate> chain = isGood ? before : authority.sign(request, node.id(), hosts, now, life);
+            if (!isGood) BrokerSettings.set(own, node.id(), CERTIFICATE, Pems.text(chain));
+            given.put(node.id(), chain.getFirst());
+            steps.report(
+                    "node " + node.id(),
+                    (isGood ? "has a certificate until " : "new certificate until ") + day(chain.getFirst()) + " for "
+                            + String.join(", ", hosts) + "; its key: "
+                            + CertificateAuthority.fingerprint(request.key()).substring(0, FINGERPRINT_SHOWN));
+        }
+        absent().forEach(node ->
+                steps.report("node " + node.id(), "is not there: repeat this when it is, or it stays outside"));
+    }
+
+    List<Node> absent() {
+        return members.nodes().stream().filter(Node::isFenced).toList();
+    }
+
+    /// The node makes it when it sees that there is an authority.
+    private static String request(Admin admin, int node) {
+        return Await.soon(
+                "node " + node + " asks for no certificate (" + REQUEST + "); does it run this version of Chronik?",
+                () -> BrokerSettings.of(admin, node).get(REQUEST));
+    }
+
+    private boolean isGood(
+            X509Certificate certificate,
+            CertificateAuthority authority,
+            NodeCertificateRequest request,
+            Collection<String> hosts) {
+        return certificate.getPublicKey().equals(request.key())
+                && authority.hasSigned(certificate)
+                && CertificateHosts.of(certificate).containsAll(hosts)
+                && certificate.getNotAfter().toInstant().isAfter(now.plus(SOON));
+    }
+
+    static LocalDate day(X509Certificate certificate) {
+        return LocalDate.ofInstant(certificate.getNotAfter().toInstant(), ZoneOffset.UTC);
+    }
+
+    void turnOn(String mode) {
+        BrokerSettings.setForAll(admin, SecurityMode.NAME, mode);
+    }
+
+    /// Returns when every node shows its certificate to clients. A listener whose keys are in files shows those.
+    void awaitServed(CertificateAuthority authority) {
+        String mode = mode();
+        for (Node node : members.active()) {
+            String address = node.host() + ":" + node.port();
+            given.computeIfAbsent(
+                    node.id(),
+                    id -> certificates(BrokerSettings.of(nodes.to(node, mode), id), CERTIFICATE).stream()
+                            .findFirst()
+                            .orElseThrow(() -> new Failure(
+                                    "node " + id + " has no certificate; run `chronik security init` again")));
+            X509Certificate shown = Await.soon(
+                    "node " + node.id() + " does not speak TLS at " + address + " as it should; see its log",
+                    () -> shown(node, authority));
+            boolean isOwn = shown.equals(given.get(node.id()));
+            steps.report("node " + node.id(), "speaks TLS at " + address + (isOwn ? "" : " with keys from its files"));
+        }
+    }
+
+    /// Returns when no node answers without TLS any more: each hears of it by itself.
+    void awaitClosed() {
+        for (Node node : members.active()) {
+            String address = node.host() + ":" + node.port();
+            var _ = Await.soon(
+                    "node " + node.id() + " still takes connections without TLS at " + address + "; see its log",
+                    () -> TlsProbe.acceptsPlaintext(node.host(), node.port()) ? null : node);
+        }
+    }
+
+    private @Nullable X509Certificate shown(Node node, CertificateAuthority authority) {
+        try {
+            List<X509Certificate> shown = TlsProbe.certificates(node.host(), node.port());
+            if (shown.isEmpty()) return null;
+            X509Certificate own = shown.getFirst();
+            boolean isFromBefore = !own.equals(given.get(node.id()))
+                    && CertificateSigner.clusterId(own).equals(authority.clusterId());
+            return isFromBefore ? null : own;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
+    }
+}

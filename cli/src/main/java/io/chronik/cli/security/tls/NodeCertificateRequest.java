@@ -1,0 +1,71 @@
+package io.chronik.cli.security.tls;
+
+import io.chronik.admin.Failure;
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.util.ArrayList;
+import java.util.List;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
+import org.bouncycastle.pkcs.PKCS10CertificationRequest;
+import org.bouncycastle.pkcs.PKCSException;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
+
+/// What a node asks an authority to sign (PKCS10).
+///
+/// @param hosts the names and addresses by which it says that it is reached
+record NodeCertificateRequest(PublicKey key, List<String> hosts) {
+    NodeCertificateRequest {
+        hosts = List.copyOf(hosts);
+    }
+
+    /// What a node is called in its certificate, besides its hosts.
+    static String uri(String clusterId, int node) {
+        return "chronik://" + clusterId + "/node/" + node;
+    }
+
+    /// Fails for a request of another node, and for one whose sender does not have the key.
+    static NodeCertificateRequest read(String text, String clusterId, int node) {
+        String what = "the request of node " + node;
+        for (Object object : Pems.objects(text, what)) {
+            if (!(object instanceof PKCS10CertificationRequest request)) continue;
+            try {
+                PublicKey key = new JcaPKCS10CertificationRequest(request).getPublicKey();
+                if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key)))
+                    throw new Failure(what + " is not signed with its own key");
+                List<GeneralName> names = names(request);
+                if (!texts(names, GeneralName.uniformResourceIdentifier).equals(List.of(uri(clusterId, node))))
+                    throw new Failure(what + " is not for " + uri(clusterId, node));
+                List<String> hosts = new ArrayList<>(texts(names, GeneralName.dNSName));
+                for (GeneralName name : names)
+                    if (name.getTagNo() == GeneralName.iPAddress)
+                        hosts.add(CertificateHosts.address(
+                                ASN1OctetString.getInstance(name.getName()).getOctets()));
+                return new NodeCertificateRequest(key, hosts);
+            } catch (GeneralSecurityException | OperatorCreationException | PKCSException | RuntimeException e) {
+                if (e instanceof Failure failure) throw failure;
+                throw new Failure(what + " cannot be read", e);
+            }
+        }
+        throw new Failure(what + " is none");
+    }
+
+    private static List<GeneralName> names(PKCS10CertificationRequest request) {
+        Extensions extensions = request.getRequestedExtensions();
+        GeneralNames names =
+                extensions == null ? null : GeneralNames.fromExtensions(extensions, Extension.subjectAlternativeName);
+        return names == null ? List.of() : List.of(names.getNames());
+    }
+
+    private static List<String> texts(List<GeneralName> names, int kind) {
+        return names.stream()
+                .filter(name -> name.getTagNo() == kind)
+                .map(name -> name.getName().toString())
+                .toList();
+    }
+}

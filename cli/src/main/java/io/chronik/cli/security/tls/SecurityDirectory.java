@@ -1,0 +1,105 @@
+package io.chronik.cli.security.tls;
+
+import static java.nio.file.attribute.PosixFilePermissions.asFileAttribute;
+import static java.nio.file.attribute.PosixFilePermissions.fromString;
+
+import io.chronik.admin.Failure;
+import io.chronik.server.text.TextFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
+import java.util.Set;
+
+/// The administrator's directory, which nobody else can enter (mode 700), and its files, which nobody else can read
+/// (600). A file is replaced as a whole, so a command that was broken off can be repeated.
+///
+///     authority.key      the authority's key and certificates: who has it can let in anybody
+///     authority.pem      whom clients have to trust; no secret
+///     admin.pem          the administrator's key and certificate
+///     admin.password     the same person's password
+final class SecurityDirectory {
+    static final String AUTHORITY = "authority.key";
+    static final String TRUSTED = "authority.pem";
+    static final String ADMIN = "admin.pem";
+    static final String PASSWORD = "admin.password";
+
+    private static final Set<PosixFilePermission> ENTER = fromString("rwx------");
+    private static final Set<PosixFilePermission> READ = fromString("rw-------");
+
+    private final Path directory;
+
+    private SecurityDirectory(Path directory) {
+        this.directory = directory;
+    }
+
+    /// Makes the directory if there is none, and shuts out others if there is one.
+    static SecurityDirectory in(Path directory) {
+        Path whole = directory.toAbsolutePath().normalize();
+        try {
+            if (!Files.isDirectory(whole)) {
+                Path parent = whole.getParent();
+                if (parent != null) Files.createDirectories(parent);
+                Files.createDirectory(whole, asFileAttribute(ENTER));
+            }
+            Files.setPosixFilePermissions(whole, ENTER);
+            return new SecurityDirectory(whole);
+        } catch (IOException e) {
+            throw new Failure("cannot use the directory " + whole + ": " + e, e);
+        }
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    Optional<String> read(String name) {
+        Path file = file(name);
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) return Optional.empty();
+        try {
+            return Optional.of(TextFile.read(file));
+        } catch (IOException e) {
+            throw new Failure("cannot read " + e.getMessage(), e);
+        }
+    }
+
+    /// On the disk when this returns.
+    void write(String name, String text) {
+        try {
+            Path whole = Files.createTempFile(directory, "." + name, ".new", asFileAttribute(READ));
+            try (FileChannel channel = FileChannel.open(whole, StandardOpenOption.WRITE)) {
+                var bytes = StandardCharsets.UTF_8.encode(text);
+                while (bytes.hasRemaining()) channel.write(bytes);
+                channel.force(true);
+            }
+            Files.move(whole, file(name), StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel entries = FileChannel.open(directory)) {
+                entries.force(true);
+            }
+        } catch (IOException e) {
+            throw new Failure("cannot write " + file(name) + ": " + e, e);
+        }
+    }
+
+    Optional<CertificateAuthority> authority() {
+        return read(AUTHORITY)
+                .map(text -> CertificateAuthority.read(text, file(AUTHORITY).toString()));
+    }
+
+    /// What clients trust is written first: it must not miss an authority that signs.
+    void save(CertificateAuthority authority) {
+        write(TRUSTED, Pems.text(authority.trusted()));
+        write(AUTHORITY, authority.pem());
+    }
+
+    @Override
+    public String toString() {
+        return directory.toString();
+    }
+}

@@ -1,0 +1,170 @@
+package io.chronik.cli.security.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.cli.security.tls.Certificates;
+import io.chronik.server.security.rights.Rules;
+import io.chronik.server.security.rights.SecurityState;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+
+class SecurityChecksTest {
+    private static final Rules NONE = new Rules(List.of(), Set.of(), false);
+
+    private static AclBinding rule(String who, String topic, PatternType pattern, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, topic, pattern),
+                new AccessControlEntry(who, "*", AclOperation.READ, permission));
+    }
+
+    private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+
+    private static List<String> found(SecurityState rules, Map<String, String> settings) {
+        X509Certificate good = Certificates.endingAt(NOW.plus(Duration.ofDays(200)));
+        return found(rules, settings, rules.mode().equals("off") ? Optional.empty() : Optional.of(good), List.of(good));
+    }
+
+    private static List<String> found(
+            SecurityState rules,
+            Map<String, String> settings,
+            Optional<X509Certificate> shown,
+            List<X509Certificate> authorities) {
+        ObservedSecurity observed = new ObservedSecurity(
+                rules,
+                List.of(new ObservedSecurity.NodeView(1, settings, shown)),
+                Set.of("orders-eu"),
+                Optional.of(Set.of()),
+                Set.of("ann", "idle"),
+                authorities);
+        return SecurityChecks.of(observed, NOW).stream()
+                .map(finding -> finding.level() + " " + finding.what() + " > "
+                        + finding.mend().orElse("-"))
+                .toList();
+    }
+
+    @Test
+    void anOpenClusterIsOpenInEachOfItsListeners() {
+        assertThat(found(
+                        new SecurityState("off", false, false, NONE),
+                        Map.of(
+                                "listeners",
+                                "PLAINTEXT://127.0.0.1:9092,IN://10.0.0.1:9094,OUT://:9095,LOGIN://[::1]:1",
+                                "listener.security.protocol.map",
+                                "PLAINTEXT:PLAINTEXT,IN:SASL_PLAINTEXT, OUT:SASL_SSL",
+                                "chronik.http.listener",
+                                "10.0.0.1:8080")))
+                .startsWith(
+                        "open anybody who reaches a port may do everything: no rule counts yet > chronik security init",
+                        "open node 1 takes connections without TLS at 10.0.0.1:9094 (IN) > chronik security init",
+                        "open node 1 shows its metrics without TLS at 10.0.0.1:8080 > chronik security init",
+                        "note node 1 takes connections without TLS at 127.0.0.1:9092 (PLAINTEXT), from its own machine"
+                                + " only > chronik security init")
+                .noneMatch(line -> line.contains("OUT"));
+        assertThat(found(
+                        new SecurityState("off", false, false, NONE),
+                        Map.of("chronik.http.listener", "https://10.0.0.1:8080")))
+                .noneMatch(line -> line.contains("metrics"));
+    }
+
+    @Test
+    void aSecuredClusterHasNothingOpenButWhatItsRulesSay() {
+        Map<String, String> settings =
+                Map.of("listeners", "PLAINTEXT://10.0.0.1:9092", "chronik.http.listener", "10.0.0.1:8080");
+        List<AclBinding> acls = List.of(
+                rule("User:ann", "orders-", PatternType.PREFIXED, AclPermissionType.ALLOW),
+                rule("User:ann", "*", PatternType.LITERAL, AclPermissionType.ALLOW),
+                rule("User:idle", "orders", PatternType.LITERAL, AclPermissionType.ALLOW));
+        assertThat(found(new SecurityState("required", true, false, new Rules(acls, Set.of(), false)), settings))
+                .containsExactly("note a rule matches nothing that there is: ALLOW User:idle READ on LITERAL TOPIC"
+                        + " orders from * > chronik security acl remove User:idle read topic:orders");
+
+        // Given rules for everybody
+        List<AclBinding> wide = List.of(
+                rule("User:*", "orders-eu", PatternType.LITERAL, AclPermissionType.ALLOW),
+                rule("User:*", "it's", PatternType.PREFIXED, AclPermissionType.DENY));
+        assertThat(found(
+                        new SecurityState(
+                                "required", true, false, new Rules(wide, Set.of("User:ANONYMOUS", "User:ann"), true)),
+                        settings))
+                .contains(
+                        "open a rule is for everybody who can connect: ALLOW User:* READ on LITERAL TOPIC orders-eu"
+                                + " from * > chronik security acl remove 'User:*' read topic:orders-eu",
+                        "note a rule matches nothing that there is: DENY User:* READ on PREFIXED TOPIC it's from *"
+                                + " > chronik security acl remove 'User:*' read 'topic:it'\\''s' --pattern prefixed"
+                                + " --deny",
+                        "note may do everything: User:ANONYMOUS, User:ann > -")
+                .anyMatch(line -> line.startsWith("open everybody may use what no rule is about"))
+                .anyMatch(line -> line.startsWith("open whoever comes without a name may do everything")
+                        && line.contains("super.users=[User:ann]"))
+                .anyMatch(line -> line.startsWith("note no rule is about the user idle"));
+    }
+
+    @Test
+    void anAclWhoseHostMatchesNoClientIsReported() {
+        // Given
+        List<AclBinding> acls = List.of(
+                from("10.0.0.0/8", "User:ann", AclPermissionType.DENY),
+                from("10.0.0.0/33", "User:ann", AclPermissionType.DENY),
+                from("::1", "User:idle", AclPermissionType.ALLOW),
+                from("app.example.com", "User:*", AclPermissionType.ALLOW));
+        // When
+        List<String> found =
+                found(new SecurityState("required", true, false, new Rules(acls, Set.of(), false)), Map.of());
+        // Then
+        assertThat(found)
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .startsWith("open an ACL matches no client: DENY User:ann")
+                                .endsWith("acl remove User:ann read 'topic:*' --deny --host 10.0.0.0/33"),
+                        line -> assertThat(line).startsWith("note").contains("host names are not resolved"),
+                        line -> assertThat(line).startsWith("note").contains("write ::1 as 0:0:0:0:0:0:0:1"));
+    }
+
+    private static AclBinding from(String host, String who, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "*", PatternType.LITERAL),
+                new AccessControlEntry(who, host, AclOperation.READ, permission));
+    }
+
+    @Test
+    void whatEndsSoonIsToldInTime() {
+        // Given
+        List<AclBinding> acls = List.of(
+                rule("User:ann", "*", PatternType.LITERAL, AclPermissionType.ALLOW),
+                rule("User:idle", "*", PatternType.LITERAL, AclPermissionType.ALLOW));
+        SecurityState rules = new SecurityState("required", true, false, new Rules(acls, Set.of(), false));
+        X509Certificate soon = Certificates.endingAt(NOW.plus(Duration.ofDays(29)));
+        X509Certificate later = Certificates.endingAt(NOW.plus(Duration.ofDays(31)));
+        X509Certificate late = Certificates.endingAt(NOW.plus(Duration.ofDays(181)));
+        Map<String, String> ours = Map.of("chronik.tls.certificate", "x");
+
+        // Then
+        assertThat(found(rules, ours, Optional.of(later), List.of(late))).isEmpty();
+        assertThat(found(rules, ours, Optional.of(soon), List.of(late)))
+                .containsExactly("ending the certificate of node 1 ends on 2030-01-30 > chronik security renew");
+        assertThat(found(rules, Map.of(), Optional.of(soon), List.of(late)))
+                .singleElement()
+                .asString()
+                .endsWith("> put a new one into the file of ssl.keystore.location");
+        assertThat(found(rules, ours, Optional.of(later), List.of(later, late)))
+                .hasSize(2)
+                .first()
+                .isEqualTo("ending the authority that signs certificates ends on 2030-02-01 > chronik security renew"
+                        + " --authority");
+        assertThat(found(rules, ours, Optional.empty(), List.of(late)))
+                .containsExactly("open node 1 speaks no TLS: it has no certificate > chronik security init");
+    }
+}

@@ -1,0 +1,111 @@
+package io.chronik.junit.hosted;
+
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.ForwardedRequest;
+import io.chronik.server.net.RequestHandler;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.jspecify.annotations.Nullable;
+
+/// What a test wants to go wrong, between the clients and the node. Any thread.
+final class FaultInjector {
+    private final AtomicInteger refusalsLeft = new AtomicInteger();
+    private final Set<TopicIdPartition> leaderless = ConcurrentHashMap.newKeySet();
+    private volatile Errors refusal = Errors.NONE;
+    private volatile Duration delay = Duration.ZERO;
+
+    void slow(Duration by) {
+        delay = by;
+    }
+
+    void refuse(int requests, Errors error) {
+        refusal = error;
+        refusalsLeft.set(requests);
+    }
+
+    void loseLeadership(TopicIdPartition partition) {
+        leaderless.add(partition);
+    }
+
+    void heal() {
+        delay = Duration.ZERO;
+        refusalsLeft.set(0);
+        leaderless.clear();
+    }
+
+    RequestHandler before(RequestHandler node) {
+        return new RequestHandler() {
+            @Override
+            public boolean serves(ApiKeys api, short version) {
+                return node.serves(api, version);
+            }
+
+            @Override
+            public void handle(ClientRequest request) {
+                Errors error =
+                        request.body() instanceof ProduceRequest produce ? errorFor(produce.data()) : Errors.NONE;
+                if (error == Errors.NONE) node.handle(new FaultyRequest(request));
+                else if (((ProduceRequest) request.body()).acks() == 0) request.close("a test refuses it");
+                else request.fail(error.exception());
+            }
+        };
+    }
+
+    /// For all partitions of the request: a producer sends the others again without the one that has no leader.
+    private Errors errorFor(ProduceRequestData request) {
+        if (refusalsLeft.getAndUpdate(left -> Math.max(0, left - 1)) > 0) return refusal;
+        boolean isLed = request.topicData().stream()
+                .noneMatch(topic -> topic.partitionData().stream()
+                        .anyMatch(partition -> isLeaderless(topic.name(), topic.topicId(), partition.index())));
+        return isLed ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER;
+    }
+
+    /// Versions of the protocol name a topic by one or the other.
+    private boolean isLeaderless(@Nullable String name, Uuid id, int partition) {
+        return leaderless.stream()
+                .anyMatch(lost -> lost.partition() == partition
+                        && (lost.topic().equals(name) || lost.topicId().equals(id)));
+    }
+
+    private final class FaultyRequest extends ForwardedRequest {
+        FaultyRequest(ClientRequest request) {
+            super(request);
+        }
+
+        @Override
+        public void reply(AbstractResponse response) {
+            if (response.data() instanceof MetadataResponseData metadata) {
+                for (var topic : metadata.topics())
+                    for (var partition : topic.partitions()) {
+                        if (isLeaderless(topic.name(), topic.topicId(), partition.partitionIndex()))
+                            partition.setLeaderId(-1).setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
+                    }
+            } else if (response.data() instanceof FetchResponseData fetched) {
+                for (var topic : fetched.responses())
+                    for (var partition : topic.partitions()) {
+                        if (isLeaderless(topic.topic(), topic.topicId(), partition.partitionIndex()))
+                            partition.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+                    }
+            }
+            boolean isLate =
+                    delay.isPositive() && (response.apiKey() == ApiKeys.PRODUCE || response.apiKey() == ApiKeys.FETCH);
+            if (isLate)
+                CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
+                        .execute(() -> request.reply(response));
+            else request.reply(response);
+        }
+    }
+}
