@@ -27,7 +27,7 @@ public final class AdminResults {
     }
 
     /// The answer about one of several things that were asked for.
-    public static <K, V> V about(K key, Map<K, V> answers) {
+    public static <K, V> V resultFor(K key, Map<K, V> answers) {
         V answer = answers.get(key);
         if (answer == null) {
             throw new Failure("the cluster said nothing about " + key);

@@ -33,12 +33,12 @@ public final class ChronikTaggedField {
         T from(DataInput in) throws IOException;
     }
 
-    public static <T extends Message> T askIn(T request) {
+    public static <T extends Message> T requestIn(T request) {
         put(request, _ -> {});
         return request;
     }
 
-    public static boolean isAskedIn(Message request) {
+    public static boolean isRequestedIn(Message request) {
         return read(request, _ -> true).isPresent();
     }
 

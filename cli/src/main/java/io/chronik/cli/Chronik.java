@@ -165,7 +165,7 @@ public final class Chronik implements Callable<Integer> {
     }
 
     /// Sets the process up for what `args` ask. A command with `--debug` takes no short cuts, and has a log.
-    static void prepare(String[] args) {
+    public static void prepare(String[] args) {
         List<String> given = Arrays.asList(args);
         if (!given.isEmpty() && given.getFirst().equals("start")) StartupOptimizations.ofNode();
         else if (!given.contains("--debug")) StartupOptimizations.ofCommand();

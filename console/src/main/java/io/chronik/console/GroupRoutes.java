@@ -45,7 +45,7 @@ final class GroupRoutes {
         List<ConsumerGroupDescription> groups = new ArrayList<>();
         for (String name : listing.names()) {
             try {
-                groups.add(AdminResults.await(AdminResults.about(name, answers)));
+                groups.add(AdminResults.await(AdminResults.resultFor(name, answers)));
             } catch (Failure e) {
                 // One that is gone meanwhile, or of which the visitor may know only the name, is left out.
                 if (!NotFound.isErrorResponse(e.getCause())) throw e;

@@ -119,7 +119,7 @@ record RecordRoutes(Scans scans, Spools spools) {
             boolean backwards) {
         List<Search.OffsetRange> stretches = new ArrayList<>();
         bounds.forEach((partition, bound) -> {
-            long at = AdminResults.about(partition.partition(), start);
+            long at = AdminResults.resultFor(partition.partition(), start);
             PartitionSource log = logs.leader(wire, partition).log(partition);
             stretches.add(backwards ? new Search.OffsetRange(log, bound, at) : new Search.OffsetRange(log, at, bound));
         });

@@ -46,7 +46,7 @@ record TopicLogs(TopicDescription topic, Map<TopicPartition, Node> leaders, Isol
     }
 
     LeaderClient leader(NodeClient wire, TopicPartition partition) {
-        return new LeaderClient(wire, AdminResults.about(partition, leaders), isolation);
+        return new LeaderClient(wire, AdminResults.resultFor(partition, leaders), isolation);
     }
 
     /// Empty when it is deleted, compacted away or no record.

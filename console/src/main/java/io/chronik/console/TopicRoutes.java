@@ -51,7 +51,7 @@ final class TopicRoutes {
 
     static TopicDescription named(Call call) {
         String name = call.given().text("topic");
-        return AdminResults.about(name, Topics.named(call.admin(), List.of(name)));
+        return AdminResults.resultFor(name, Topics.named(call.admin(), List.of(name)));
     }
 
     private static Object list(Call call) {
@@ -67,7 +67,7 @@ final class TopicRoutes {
         Map<String, Long> records = new HashMap<>();
         offsets.endsOfExisting(starts.keySet())
                 .forEach((partition, end) ->
-                        records.merge(partition.topic(), end - AdminResults.about(partition, starts), Long::sum));
+                        records.merge(partition.topic(), end - AdminResults.resultFor(partition, starts), Long::sum));
         List<Row> rows = topics.stream()
                 .map(topic -> row(topic, records.getOrDefault(topic.name(), 0L)))
                 .sorted(Comparator.comparing(Row::name))

@@ -16,7 +16,7 @@ public final class BrokerSettings {
     /// What counts on `node`, which must be alive; without those that have no value.
     public static Map<String, String> of(Admin admin, int node) {
         ConfigResource resource = resource(Integer.toString(node));
-        return AdminResults.about(
+        return AdminResults.resultFor(
                         resource,
                         AdminResults.await(
                                 admin.describeConfigs(List.of(resource)).all()))

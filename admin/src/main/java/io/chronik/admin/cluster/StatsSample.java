@@ -31,7 +31,8 @@ public record StatsSample(
 
     /// The oldest first. Needs the right to describe the cluster.
     public static List<StatsSample> of(NodeClient wire, Node node) {
-        var request = new DescribeLogDirsRequest.Builder(ChronikTaggedField.askIn(new DescribeLogDirsRequestData()));
+        var request =
+                new DescribeLogDirsRequest.Builder(ChronikTaggedField.requestIn(new DescribeLogDirsRequestData()));
         var answer = wire.send(node, request, DescribeLogDirsResponse.class).data();
         NodeClient.check(answer.errorCode(), null, "node " + node.id());
         return ChronikTaggedField.read(answer, in -> ChronikTaggedField.readAll(in, StatsSample::from))

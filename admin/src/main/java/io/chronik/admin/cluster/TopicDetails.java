@@ -54,7 +54,7 @@ public record TopicDetails(Summary summary, List<Setting> configs, List<Partitio
 
     public static List<Setting> settings(Admin admin, String topic) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return AdminResults.await(AdminResults.about(
+        return AdminResults.await(AdminResults.resultFor(
                         resource, admin.describeConfigs(List.of(resource)).values()))
                 .entries()
                 .stream()

@@ -66,7 +66,7 @@ public final class Topics {
         Map<String, TopicDescription> found = new TreeMap<>();
         for (String name : names) {
             try {
-                found.put(name, AdminResults.await(AdminResults.about(name, answers)));
+                found.put(name, AdminResults.await(AdminResults.resultFor(name, answers)));
             } catch (Failure e) {
                 throw e.getCause() == null ? e : NotFound.failure(admin, NotFound.Kind.topic, name, e.getCause());
             }

@@ -46,7 +46,7 @@ public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Chro
     /// Empty where the coordinator keeps none.
     public static Optional<GroupHistory> of(NodeClient wire, ConsumerGroupDescription group) {
         if (group.coordinator() == null) return Optional.empty();
-        var asked = ChronikTaggedField.askIn(new DescribeGroupsRequestData().setGroups(List.of(group.groupId())));
+        var asked = ChronikTaggedField.requestIn(new DescribeGroupsRequestData().setGroups(List.of(group.groupId())));
         var answer =
                 wire.send(group.coordinator(), new DescribeGroupsRequest.Builder(asked), DescribeGroupsResponse.class);
         return answer.data().groups().stream()

@@ -52,7 +52,7 @@ public final class GroupReader {
         var answers = admin.describeConsumerGroups(
                 List.of(group), new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true));
         try {
-            return AdminResults.await(AdminResults.about(group, answers.describedGroups()));
+            return AdminResults.await(AdminResults.resultFor(group, answers.describedGroups()));
         } catch (Failure e) {
             throw e.getCause() == null ? e : NotFound.failure(admin, NotFound.Kind.group, group, e.getCause());
         }
@@ -67,7 +67,7 @@ public final class GroupReader {
         groups.forEach(group -> partitions.addAll(owners(group).keySet()));
         askAbout(partitions);
         return groups.stream()
-                .map(group -> detailsOf(group, present(AdminResults.about(group.groupId(), commits))))
+                .map(group -> detailsOf(group, present(AdminResults.resultFor(group.groupId(), commits))))
                 .toList();
     }
 
@@ -173,8 +173,8 @@ public final class GroupReader {
         if (committed < end && (unreadable.contains(partition.topic()) || !hasTime.getAsBoolean())) return next;
         try {
             next.search(
-                    isolation ->
-                            new LeaderClient(wire, AdminResults.about(partition, leaders), isolation).log(partition),
+                    isolation -> new LeaderClient(wire, AdminResults.resultFor(partition, leaders), isolation)
+                            .log(partition),
                     end,
                     hasTime);
         } catch (Failure refused) {

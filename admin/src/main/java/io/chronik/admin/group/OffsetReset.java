@@ -119,7 +119,7 @@ public record OffsetReset(Admin admin, String group) {
         if (partitions.isEmpty()) {
             var described = admin.describeConsumerGroups(List.of(group)).describedGroups();
             try {
-                AdminResults.await(AdminResults.about(group, described));
+                AdminResults.await(AdminResults.resultFor(group, described));
             } catch (Failure e) {
                 throw e.getCause() == null ? e : absent(e.getCause());
             }
@@ -138,7 +138,8 @@ public record OffsetReset(Admin admin, String group) {
         Map<String, TopicDescription> found = Topics.named(admin, topics);
         List<TopicPartition> partitions = new ArrayList<>();
         for (PartitionsArgument argument : arguments) {
-            int count = AdminResults.about(argument.topic(), found).partitions().size();
+            int count =
+                    AdminResults.resultFor(argument.topic(), found).partitions().size();
             argument.partitions().stream()
                     .filter(p -> p < 0 || p >= count)
                     .findFirst()
@@ -175,7 +176,7 @@ public record OffsetReset(Admin admin, String group) {
     private void requireNoMembers() {
         ConsumerGroupDescription description;
         try {
-            description = AdminResults.await(AdminResults.about(
+            description = AdminResults.await(AdminResults.resultFor(
                     group, admin.describeConsumerGroups(List.of(group)).describedGroups()));
         } catch (Failure e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {

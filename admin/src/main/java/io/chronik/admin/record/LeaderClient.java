@@ -84,8 +84,8 @@ public record LeaderClient(NodeClient wire, Node node, IsolationLevel isolation)
         if (whole.responses().isEmpty()) NodeClient.check(Errors.THROTTLING_QUOTA_EXCEEDED.code(), null, partition);
         var answer = whole.responses().getFirst().partitions().getFirst();
         if (answer.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
-            long start =
-                    AdminResults.about(partition, offsets(List.of(partition), ListOffsetsRequest.EARLIEST_TIMESTAMP));
+            long start = AdminResults.resultFor(
+                    partition, offsets(List.of(partition), ListOffsetsRequest.EARLIEST_TIMESTAMP));
             return offset < start
                     ? fetch(partition, start, maxBytes)
                     : new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), start);

@@ -57,6 +57,6 @@ public final class UserAdmin {
     private static Future<Void> alter(Admin admin, String user, UserScramCredentialAlteration change) {
         Map<String, ? extends Future<Void>> answers =
                 admin.alterUserScramCredentials(List.of(change)).values();
-        return AdminResults.about(user, answers);
+        return AdminResults.resultFor(user, answers);
     }
 }

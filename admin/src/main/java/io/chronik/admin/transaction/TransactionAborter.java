@@ -24,7 +24,8 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
         Map<String, TopicDescription> topics = Topics.named(
                 admin, places.stream().map(TransactionStart::topic).distinct().toList());
         for (TransactionStart place : places) {
-            int count = AdminResults.about(place.topic(), topics).partitions().size();
+            int count =
+                    AdminResults.resultFor(place.topic(), topics).partitions().size();
             if (place.partition() >= count) {
                 throw new Failure(
                         "topic " + place.topic() + " has no partition " + place.partition() + "; it has " + count);

@@ -47,7 +47,7 @@ class SearchTest {
             for (long left = Long.MAX_VALUE; left > 0; ) {
                 List<Search.OffsetRange> stretches = logs.stream()
                         .map(log -> {
-                            long position = AdminResults.about(log.partition(), at);
+                            long position = AdminResults.resultFor(log.partition(), at);
                             return new Search.OffsetRange(
                                     log, backwards ? 0 : position, backwards ? position : log.end);
                         })

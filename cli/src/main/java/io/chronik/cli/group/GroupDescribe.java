@@ -33,7 +33,7 @@ final class GroupDescribe extends ClientCommand {
         boolean failed = false;
         for (String name : names.stream().distinct().toList()) {
             try {
-                found.add(AdminResults.await(AdminResults.about(name, answers)));
+                found.add(AdminResults.await(AdminResults.resultFor(name, answers)));
             } catch (Failure e) {
                 if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;

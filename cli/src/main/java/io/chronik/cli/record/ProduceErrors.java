@@ -77,7 +77,7 @@ final class ProduceErrors {
     private String limit(ProducerRecord<byte[], byte[]> record, String setting) {
         ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, record.topic());
         try (Admin admin = connection.admin()) {
-            return AdminResults.await(AdminResults.about(
+            return AdminResults.await(AdminResults.resultFor(
                             topic, admin.describeConfigs(List.of(topic)).values()))
                     .get(setting)
                     .value();

@@ -98,8 +98,8 @@ final class TopicAlter extends ClientCommand {
         List<String> altered = new ArrayList<>();
         for (String topic : topics) {
             if (partitions == null) {
-                results.await(topic, AdminResults.about(resource(topic), answers), statusWhenOk());
-            } else if (results.succeeds(topic, AdminResults.about(resource(topic), answers))) {
+                results.await(topic, AdminResults.resultFor(resource(topic), answers), statusWhenOk());
+            } else if (results.succeeds(topic, AdminResults.resultFor(resource(topic), answers))) {
                 altered.add(topic);
             }
         }

@@ -66,7 +66,8 @@ final class TopicCreate extends ClientCommand {
                 .values();
         ItemResults results = new ItemResults(admin, NotFound.Kind.topic);
         for (NewTopic topic : topics) {
-            results.await(topic.name(), AdminResults.about(topic.name(), answers), dryRun ? "would be created" : "ok");
+            results.await(
+                    topic.name(), AdminResults.resultFor(topic.name(), answers), dryRun ? "would be created" : "ok");
         }
         if (ifNotExists) {
             results.treatAsSuccess("TOPIC_ALREADY_EXISTS", "exists");

@@ -60,7 +60,7 @@ final class TopicDescribe extends ClientCommand {
         boolean failed = false;
         for (String topic : topics) {
             try {
-                TopicDescription description = AdminResults.await(AdminResults.about(topic, answers));
+                TopicDescription description = AdminResults.await(AdminResults.resultFor(topic, answers));
                 found.add(TopicDetails.of(admin, description));
             } catch (Failure e) {
                 if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {

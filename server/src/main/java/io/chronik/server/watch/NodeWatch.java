@@ -74,7 +74,7 @@ public final class NodeWatch implements AutoCloseable {
         return new ForwardedRequest(asked) {
             @Override
             public void reply(AbstractResponse response) {
-                if (ChronikTaggedField.isAskedIn(body().data()))
+                if (ChronikTaggedField.isRequestedIn(body().data()))
                     ChronikTaggedField.put(response.data(), out -> ChronikTaggedField.writeAll(out, history));
                 super.reply(response);
             }

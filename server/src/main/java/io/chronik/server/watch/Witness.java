@@ -66,7 +66,7 @@ final class Witness extends ForwardedRequest {
                 onConsumerHeartbeat((ConsumerGroupHeartbeatRequestData) asked, answer, nowMs);
             case OffsetCommitResponseData _ -> onCommit((OffsetCommitRequestData) asked, response, nowMs);
             case DescribeGroupsResponseData answer
-            when answer.groups().size() == 1 && ChronikTaggedField.isAskedIn(asked) -> {
+            when answer.groups().size() == 1 && ChronikTaggedField.isRequestedIn(asked) -> {
                 var group = answer.groups().getFirst();
                 ChronikTaggedField.put(
                         group,

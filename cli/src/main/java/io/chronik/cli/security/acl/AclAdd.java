@@ -82,7 +82,7 @@ final class AclAdd extends AdministratorCommand {
                 .forEach(why -> output.warn("this ACL will match no client: " + why));
         var answers = admin.createAcls(rules).values();
         ItemResults results = new ItemResults(admin, NotFound.Kind.rule);
-        rules.forEach(rule -> results.await(Rules.text(rule), AdminResults.about(rule, answers), "ok"));
+        rules.forEach(rule -> results.await(Rules.text(rule), AdminResults.resultFor(rule, answers), "ok"));
         return results.show(output);
     }
 

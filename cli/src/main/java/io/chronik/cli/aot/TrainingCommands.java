@@ -1,5 +1,6 @@
-package io.chronik.cli;
+package io.chronik.cli.aot;
 
+import io.chronik.cli.Chronik;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,5 +1,6 @@
-package io.chronik.cli;
+package io.chronik.cli.aot;
 
+import io.chronik.cli.Chronik;
 import io.chronik.cli.node.NodeProcess;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.Node;
@@ -49,7 +50,7 @@ final class NodeRehearsal {
     }
 
     public static void main(String[] args) throws IOException {
-        StartupOptimizations.ofNode();
+        Chronik.prepare(new String[] {"start"});
         JavaLogging.bridge();
         Path directory = Files.createTempDirectory("chronik-rehearsal");
         try {

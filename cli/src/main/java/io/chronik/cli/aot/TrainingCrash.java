@@ -1,4 +1,4 @@
-package io.chronik.cli;
+package io.chronik.cli.aot;
 
 import java.io.IOException;
 import java.nio.file.Files;
