@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What of an answer depends on rights: refusals, where hidden things are named, and authorized operations. The rest
-/// depends on what has happened before.
+/// Reduces a response to the parts that depend on permissions: authorization errors, the places where hidden
+/// resources are named, and authorized operations. The rest depends on earlier requests.
 final class Answer {
-    private static final Set<Errors> REFUSALS = Set.of(
+    private static final Set<Errors> AUTHORIZATION_ERRORS = Set.of(
             Errors.TOPIC_AUTHORIZATION_FAILED,
             Errors.GROUP_AUTHORIZATION_FAILED,
             Errors.CLUSTER_AUTHORIZATION_FAILED,
@@ -24,7 +24,7 @@ final class Answer {
             Errors.OPERATION_NOT_ATTEMPTED,
             // The request did not get as far as authorizing the topic.
             Errors.UNKNOWN_TOPIC_ID);
-    /// What names an element of a list, the first that it has.
+    /// The fields that can identify a list element. The first one present is used.
     private static final List<String> NAMES = List.of(
             "name",
             "topic",
@@ -45,7 +45,7 @@ final class Answer {
         this.known = known;
     }
 
-    /// `known` has the names of ids, and of what is named anew each time.
+    /// `known` maps ids and generated names to stable names.
     static String digest(ApiMessage response, short version, Map<String, String> known) {
         Answer answer = new Answer(known);
         answer.walk("", json(response, version));
@@ -68,7 +68,7 @@ final class Answer {
             String at = path + (path.isEmpty() ? "" : ".") + name;
             if (name.toLowerCase(java.util.Locale.ROOT).endsWith("errorcode")) {
                 Errors error = Errors.forCode(value.shortValue());
-                if (REFUSALS.contains(error)) {
+                if (AUTHORIZATION_ERRORS.contains(error)) {
                     lines.add(at + "=" + error);
                 }
             } else if (name.endsWith("uthorizedOperations")) {
@@ -100,7 +100,7 @@ final class Answer {
         return known.getOrDefault(node.asText(), node.asText());
     }
 
-    /// By the converter that comes with each message.
+    /// Uses the JSON converter that Kafka generates for each message.
     private static JsonNode json(ApiMessage message, short version) {
         try {
             Class<?> converter = Class.forName(message.getClass().getName() + "JsonConverter");

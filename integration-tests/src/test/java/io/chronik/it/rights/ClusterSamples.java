@@ -58,8 +58,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// Transactions, and what is asked of the cluster as a whole. What would change it is wrong for another reason, too, so
-/// that it changes nothing when it is allowed.
+/// Requests about transactions and the cluster. Those that would change the cluster are also invalid, so that they
+/// change nothing when they are allowed.
 final class ClusterSamples {
     private static final long NOBODY = 77_777;
     private static final int FIRST_COMMIT_BY_ID = 6;

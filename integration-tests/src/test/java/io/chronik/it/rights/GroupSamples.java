@@ -113,7 +113,7 @@ final class GroupSamples {
                                 new DeleteGroupsRequestData().setGroupsNames(List.of("open-nobody", world.fresh()))));
     }
 
-    /// What it deletes is asked for by others.
+    /// Must run last, because other samples use what these delete.
     static Stream<Sample> last() {
         return Stream.of(Sample.of(ApiKeys.OFFSET_DELETE, (_, _) -> {
             OffsetDeleteRequestData request = new OffsetDeleteRequestData().setGroupId("hidden-group");

@@ -16,9 +16,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 
-/// Asks a broker everything in each [Scenario], and writes down what its answers say about rights, as lines:
-/// the request, its versions, what is missing, and the digest of the [Answer]. Without a line, an answer is like that
-/// to who lacks nothing, or nothing but rights on the cluster.
+/// Sends each sample request to a broker in every [Scenario], and reports the results as lines: the request, its
+/// versions, the missing permission, and the [ResponseDigest]. A line is omitted if the response equals that for a
+/// client that lacks nothing, or only the permissions on the cluster.
 final class Matrix implements AutoCloseable {
     static final String SEPARATOR = "\t";
 
@@ -27,7 +27,7 @@ final class Matrix implements AutoCloseable {
     private final Map<Scenario, WireClient> clients = new LinkedHashMap<>();
     private final World world;
 
-    /// The broker's rules are made here; it begins with none, and with allow.everyone.if.no.acl.found.
+    /// Creates the ACLs. The broker must start without any, and with `allow.everyone.if.no.acl.found=true`.
     Matrix(int port) {
         this.port = port;
         this.world = World.create(port);
@@ -92,7 +92,7 @@ final class Matrix implements AutoCloseable {
         return different;
     }
 
-    /// By what is missing. All are asked before the first answer is read.
+    /// The digests by missing permission. All requests are sent before the first response is read.
     private Map<String, String> ask(Sample sample, short version) {
         Map<Scenario, Integer> sent = new LinkedHashMap<>();
         for (Scenario scenario : scenarios) {

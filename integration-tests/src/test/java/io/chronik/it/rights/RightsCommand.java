@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Records the answers of a broker; `integration-tests/rights.sh` starts it and says how.
+/// Records a broker's responses. `integration-tests/authorization.sh` starts Kafka and runs this.
 final class RightsCommand {
     private RightsCommand() {}
 

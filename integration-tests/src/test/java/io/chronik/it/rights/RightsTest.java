@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Each API at each version, without each right in turn: a node says what Kafka says. Kafka's answers were recorded by
-/// `integration-tests/rights.sh record`.
+/// For every version of every API, without each permission in turn, a node responds as Kafka does.
+/// `integration-tests/authorization.sh record` recorded Kafka's responses.
 @Tag("node")
 class RightsTest {
-    private static final Path DIRECTORY = TempDirs.create("chronik-it-rights");
+    private static final Path DIRECTORY = TempDirs.create("chronik-it-authorization");
     private static NodeProcess node;
     private static Matrix matrix;
 
@@ -51,7 +51,7 @@ class RightsTest {
     }
 
     @Test
-    void everyServedApiIsAsked() {
+    void everyServedApiHasASample() {
         try (RawKafka kafka = new RawKafka(node.port())) {
             Set<ApiKeys> served = StreamSupport.stream(
                             kafka.apiVersions().apiKeys().spliterator(), false)
@@ -62,7 +62,7 @@ class RightsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> answersAsKafkaDoesWithoutEachRight() throws IOException {
+    Stream<DynamicTest> respondsAsKafkaDoesWithoutEachPermission() throws IOException {
         List<String> recorded = recorded();
         return Matrix.samples().stream()
                 .map(sample -> DynamicTest.dynamicTest(sample.title(), () -> {

@@ -3,9 +3,10 @@ package io.chronik.it.rights;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/// A request that needs rights, in each of its versions. Those that name resources name open and hidden ones.
+/// A request that needs permissions, in each of its versions. If it names resources, it names both open and hidden
+/// ones.
 ///
-/// @param variant tells the samples of one API apart
+/// @param variant distinguishes the samples of one API
 record Sample(ApiKeys api, String variant, int firstVersion, int lastVersion, Make make) {
     /// Null where the version has nothing like it.
     @FunctionalInterface

@@ -11,12 +11,13 @@ import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// A client that may do everything but one thing. Rules know clients by their addresses, too, so each scenario has an
-/// address of loopback of its own, and all rules are there from the start. Topics, groups and transactions whose names
-/// begin with `hidden` or `fresh` are those that the right is missing for.
+/// A client that has every permission but one. ACLs can match a client's address, so each scenario connects from
+/// its own loopback address, and all ACLs exist from the start. The permission is missing on the topics, groups and
+/// transactional ids whose names start with `hidden` or `fresh`.
 ///
-/// @param name what is missing, as in `READ TOPIC`; with `, CLUSTER` there are no rights on the cluster either
-/// @param acls for this address alone
+/// @param name the missing permission, such as `READ TOPIC`; with `, CLUSTER`, all permissions on the cluster are
+///     missing too
+/// @param acls the ACLs for this address only
 record Scenario(String name, String address, List<AclCreation> acls) {
     /// Addresses that are allowed everything by a wildcard.
     private static final String WITH_WILDCARD = "127.0.0.0/22";
@@ -54,8 +55,8 @@ record Scenario(String name, String address, List<AclCreation> acls) {
             ResourceType.TRANSACTIONAL_ID,
             Set.of(AclOperation.DESCRIBE, AclOperation.WRITE, AclOperation.TWO_PHASE_COMMIT)));
 
-    /// Nothing is missing; each right in turn; each again for who has no right on the cluster; everything; and
-    /// two that are allowed only what they name.
+    /// A client that lacks nothing; one for each permission; the same without permissions on the cluster; one that
+    /// lacks everything; and two that are allowed only named prefixes.
     static List<Scenario> all() {
         List<Scenario> all = new ArrayList<>();
         all.add(new Scenario("nothing", "127.0.1.1", List.of()));

@@ -132,7 +132,7 @@ final class TopicSamples {
                 Sample.of(ApiKeys.LIST_CONFIG_RESOURCES, (_, _) -> new ListConfigResourcesRequestData()));
     }
 
-    /// After all others: what they make and delete is there for a moment.
+    /// Must run last, because the topics that these create and delete are briefly visible to others.
     static Stream<Sample> last() {
         return Stream.of(
                 Sample.of(ApiKeys.DELETE_TOPICS, (world, version) -> delete(world.freshTopic(), version)),

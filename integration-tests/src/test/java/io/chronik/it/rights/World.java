@@ -25,8 +25,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 
-/// What there is to ask for: topics, groups with offsets, groups with members, and open transactions, each once `open`
-/// and once `hidden`. Made by the administrator.
+/// The resources that the samples refer to: topics, groups with offsets, groups with members, and open
+/// transactions. Each exists once as `open` and once as `hidden`. The administrator creates them.
 final class World {
     static final List<String> TOPICS = List.of("open", "hidden");
 
@@ -65,12 +65,12 @@ final class World {
         return ids.getOrDefault(topic, Uuid.ZERO_UUID);
     }
 
-    /// What ids and made-up names stand for.
+    /// Maps ids and generated names to stable names.
     Map<String, String> names() {
         return names;
     }
 
-    /// A name that nobody has used, of which the digests know only that it is fresh.
+    /// An unused name, which digests show only as fresh.
     String fresh() {
         String name = "fresh-" + fresh++;
         names.put(name, "fresh");

@@ -1,5 +1,6 @@
-/// What clients are told that lack a right: each API at each version, without each right in turn, beside the answers of
-/// Kafka, which [RightsCommand] has recorded. [RightsTest] compares.
+/// Compares a node's authorization with Kafka's. Every version of every API is sent without each permission in
+/// turn. [RecordKafkaCommand] records Kafka's responses, and [AuthorizationTest] compares the node's with them.
+/// Start at [AuthorizationMatrix].
 @NullMarked
 package io.chronik.it.rights;
 

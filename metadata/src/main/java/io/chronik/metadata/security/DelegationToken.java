@@ -3,8 +3,9 @@ package io.chronik.metadata.security;
 import java.util.List;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// A right to log in as `owner` until `expires`, which its renewers can move up to `ends`. Times are in milliseconds
-/// since 1970. The token's password is made of its id and the nodes' `delegation.token.secret.key`: it is not in here.
+/// A delegation token (KIP-48). It authenticates as `owner` until `expires`, which its renewers can extend up to
+/// `ends`. Times are in milliseconds since the epoch. The token's password is not stored: it is derived from the id
+/// and `delegation.token.secret.key`.
 public record DelegationToken(
         String id,
         KafkaPrincipal owner,
@@ -18,12 +19,12 @@ public record DelegationToken(
         renewers = List.copyOf(renewers);
     }
 
-    /// Whether `principal` may renew and end it.
+    /// Whether `principal` may renew or expire the token.
     public boolean isRenewedBy(KafkaPrincipal principal) {
         return owner.equals(principal) || renewers.contains(principal);
     }
 
-    /// Whether `principal` may see it, whatever rules say.
+    /// Whether `principal` may describe the token regardless of ACLs.
     public boolean concerns(KafkaPrincipal principal) {
         return isRenewedBy(principal) || requester.equals(principal);
     }

@@ -2,17 +2,17 @@ package io.chronik.metadata.security;
 
 import java.util.Optional;
 
-/// What can be limited, by the names that Kafka's tools have for it.
+/// The kinds of client quota, with Kafka's config names.
 public enum QuotaKind {
-    /// Bytes a second that a client produces.
+    /// Produced bytes per second.
     PRODUCE("producer_byte_rate", Long.MAX_VALUE, false),
-    /// Bytes a second that a client fetches.
+    /// Fetched bytes per second.
     FETCH("consumer_byte_rate", Long.MAX_VALUE, false),
-    /// Percent of one thread's time that its requests take.
+    /// Request handling time, in percent of one thread.
     REQUEST("request_percentage", Double.MAX_VALUE, true),
-    /// Partitions a second that it creates and deletes.
+    /// Created and deleted partitions per second.
     MUTATION("controller_mutation_rate", Double.MAX_VALUE, true),
-    /// Connections a second from an address.
+    /// New connections per second from one IP address.
     CONNECTION("connection_creation_rate", Integer.MAX_VALUE, false);
 
     private static final double WHOLE = 1e-6;
@@ -31,7 +31,7 @@ public enum QuotaKind {
         return key;
     }
 
-    /// What speaks against `value` as the quota `key` of an address, or of anybody else.
+    /// Why `value` is invalid for the quota `key`. IP addresses have other keys than users and client ids.
     public static Optional<String> problem(String key, double value, boolean ofAddress) {
         for (QuotaKind kind : values()) {
             if (kind.key.equals(key) && (kind == CONNECTION) == ofAddress) return kind.problem(value);

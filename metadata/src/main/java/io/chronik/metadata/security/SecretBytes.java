@@ -3,7 +3,7 @@ package io.chronik.metadata.security;
 import java.security.MessageDigest;
 import java.util.Base64;
 
-/// Bytes that nobody may read by accident: their text is `****`. Two are equal when their bytes are.
+/// Secret bytes that cannot leak into a log by accident, because they print as `****`. Compared by content.
 public final class SecretBytes {
     private final byte[] bytes;
 
@@ -24,18 +24,18 @@ public final class SecretBytes {
         return bytes.clone();
     }
 
-    /// For the metadata log and nothing else.
+    /// Use this only to write the metadata log.
     public String base64() {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /// Takes as long whether they are equal or not.
+    /// Compares in constant time.
     @Override
     public boolean equals(Object other) {
         return other instanceof SecretBytes that && MessageDigest.isEqual(bytes, that.bytes);
     }
 
-    /// The length alone: a hash would say something about the bytes.
+    /// Uses only the length, because a hash would reveal something about the content.
     @Override
     public int hashCode() {
         return bytes.length;

@@ -10,13 +10,13 @@ import org.pcollections.HashTreePSet;
 import org.pcollections.PMap;
 import org.pcollections.PSet;
 
-/// What the metadata says about users and their rights. Immutable; updates share structure with the image before, so
-/// each part that is the same object as before has not changed.
+/// The users, ACLs, delegation tokens and quotas in the metadata. Immutable. An update shares structure with the
+/// previous image, so a part that is the same object has not changed.
 ///
-/// @param credentials by user
-/// @param acls each of them once
-/// @param tokens by id; also those that have expired and are not removed yet
-/// @param quotas by whom they are for: the names and values that were set
+/// @param credentials by user name
+/// @param acls without duplicates
+/// @param tokens by id, including expired tokens that have not been removed yet
+/// @param quotas the quota values by entity
 public record SecurityImage(
         PMap<String, PMap<ScramMechanism, ScramKeys>> credentials,
         PSet<AclBinding> acls,
@@ -40,7 +40,7 @@ public record SecurityImage(
         return known == null ? HashTreePMap.empty() : known;
     }
 
-    /// A user without any credential is gone.
+    /// Removing a user's last credential removes the user.
     public SecurityImage withCredentials(String user, PMap<ScramMechanism, ScramKeys> ofUser) {
         PMap<String, PMap<ScramMechanism, ScramKeys>> changed =
                 ofUser.isEmpty() ? credentials.minus(user) : credentials.plus(user, ofUser);

@@ -2,19 +2,19 @@ package io.chronik.metadata.security;
 
 import java.util.Map;
 
-/// The values of `chronik.security`, a setting of the whole cluster.
+/// The values of the cluster-wide setting `chronik.security`.
 public final class SecurityMode {
     public static final String NAME = "chronik.security";
 
     public static final String OFF = "off";
-    /// Clients come by TLS, or without as before.
+    /// TLS is enabled, and plaintext clients can still connect.
     public static final String OPTIONAL = "optional";
-    /// Nobody comes in without TLS.
+    /// Plaintext connections are rejected.
     public static final String REQUIRED = "required";
 
     private SecurityMode() {}
 
-    /// `settings` are those for all nodes.
+    /// `settings` are the cluster-wide defaults.
     public static String of(Map<String, String> settings) {
         return settings.getOrDefault(NAME, OFF);
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The setting `delegation.token.secret.key`, of which and of a token's id its password is made. All nodes have the
-/// same. Without it there are no tokens.
+/// The setting `delegation.token.secret.key`, from which the passwords of delegation tokens are derived. It must be
+/// the same on all nodes. Without it, delegation tokens are disabled.
 public final class TokenSecret {
     public static final String SETTING = "delegation.token.secret.key";
     private static final String ALGORITHM = "HmacSHA512";
@@ -19,7 +19,7 @@ public final class TokenSecret {
         this.key = new SecretKeySpec(key, ALGORITHM);
     }
 
-    /// `settings`: a node's own, by name.
+    /// `settings` are a node's static settings.
     public static Optional<TokenSecret> of(Map<String, String> settings) {
         String key = settings.get(SETTING);
         return key == null || key.isEmpty()
@@ -27,7 +27,7 @@ public final class TokenSecret {
                 : Optional.of(new TokenSecret(key.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /// What Kafka's clients know as the token's HMAC. Its Base64 text is the password of a login by SCRAM.
+    /// The token's HMAC. Its Base64 form is the password for SCRAM authentication.
     public byte[] passwordOf(String tokenId) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);

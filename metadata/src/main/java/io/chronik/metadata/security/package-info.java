@@ -1,5 +1,5 @@
-/// Who may log in, what each may do, and how much of it: as the metadata has it. Immutable, and free of secrets in
-/// text.
+/// The security state in the cluster metadata: SCRAM credentials, ACLs, delegation tokens and quotas. All types are
+/// immutable and never print a secret. They rely only on Kafka's own types. Start at [SecurityImage].
 @NullMarked
 package io.chronik.metadata.security;
 

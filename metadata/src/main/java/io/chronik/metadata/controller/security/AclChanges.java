@@ -31,13 +31,14 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// CreateAcls and DeleteAcls. Each rule of a request is made or refused by itself; one that is there already is fine.
+/// CreateAcls and DeleteAcls. Each ACL in a request succeeds or fails on its own. Creating an existing ACL
+/// succeeds.
 public final class AclChanges {
     static final int MAX_PER_REQUEST = 10_000;
 
     private AclChanges() {}
 
-    /// @throws PolicyViolationException for more rules than a request may have
+    /// @throws PolicyViolationException if the request has too many ACLs
     public static Decision<CreateAclsResponseData> create(CreateAclsRequestData request, ClusterImage image) {
         CreateAclsResponseData response = new CreateAclsResponseData();
         Set<AclBinding> created = new LinkedHashSet<>();
@@ -57,7 +58,7 @@ public final class AclChanges {
         return new Decision<>(SecurityCommand.ofAcls(List.copyOf(created), SecurityCommand.AddAcls::new), response);
     }
 
-    /// @throws IllegalArgumentException with what the client is told
+    /// @throws IllegalArgumentException with the message for the client
     private static AclBinding checked(CreateAclsRequestData.AclCreation creation) {
         AclBinding acl = CreateAclsRequest.aclBinding(creation); // Refuses what only filters can say.
         String name = acl.pattern().name();
@@ -77,7 +78,7 @@ public final class AclChanges {
         return acl;
     }
 
-    /// @throws InvalidRequestException when more rules match than a request may remove
+    /// @throws InvalidRequestException if the filters match too many ACLs
     public static Decision<DeleteAclsResponseData> delete(DeleteAclsRequestData request, ClusterImage image) {
         DeleteAclsResponseData response = new DeleteAclsResponseData();
         Set<AclBinding> deleted = new LinkedHashSet<>();

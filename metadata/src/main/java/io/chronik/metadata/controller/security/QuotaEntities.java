@@ -21,19 +21,19 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.requests.DescribeClientQuotasRequest;
 import org.jspecify.annotations.Nullable;
 
-/// Whom quotas can be for: a user, a client id, both, or an address; each by name or as the default. And
-/// DescribeClientQuotas, which looks for them.
+/// Validates quota entities and serves DescribeClientQuotas. An entity is a user, a client id, both, or an IP
+/// address; each part is a name or the default.
 public final class QuotaEntities {
     private static final Set<String> TYPES =
             Set.of(ClientQuotaEntity.USER, ClientQuotaEntity.CLIENT_ID, ClientQuotaEntity.IP);
 
-    /// Types that have to be there, with the name that each must have; null for the default.
+    /// The entity types that must be present, each with its required name, or null for the default.
     private final Map<String, @Nullable String> exact = new HashMap<>();
     private final Set<String> anyName = new HashSet<>();
 
     private QuotaEntities() {}
 
-    /// What speaks against an entity, made of these types and names.
+    /// Why an entity with these types and names is invalid.
     static Optional<String> problem(Map<String, String> parts) {
         if (parts.isEmpty()) return Optional.of("Invalid empty client quota entity");
         for (Map.Entry<String, String> part : new TreeMap<>(parts).entrySet()) {
@@ -53,7 +53,7 @@ public final class QuotaEntities {
         return address == null || isAddress(address) ? Optional.empty() : Optional.of(address + " is not a valid IP.");
     }
 
-    /// Names of hosts are not looked up: what they mean would depend on the node and the time.
+    /// Host names are not resolved, because the result would depend on the node and the time.
     private static boolean isAddress(String text) {
         try {
             InetAddress.ofLiteral(text);
@@ -64,7 +64,7 @@ public final class QuotaEntities {
     }
 
     /// @throws InvalidRequestException for a filter that contradicts itself
-    /// @throws UnsupportedVersionException for a type of entity that there is not
+    /// @throws UnsupportedVersionException for an unknown entity type
     public static DescribeClientQuotasResponseData describe(
             DescribeClientQuotasRequestData request, SecurityImage image) {
         QuotaEntities wanted = new QuotaEntities();
@@ -119,7 +119,7 @@ public final class QuotaEntities {
         throw new InvalidRequestException("Request specified " + matchType + ", but also specified a match string.");
     }
 
-    /// `strict`: it has no other types than those asked for.
+    /// If `strict`, the entity must have no types other than those in the filter.
     private boolean matches(Map<String, String> entity, boolean strict) {
         if (strict && entity.size() != exact.size() + anyName.size()) return false;
         return entity.keySet().containsAll(anyName)

@@ -29,7 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.requests.ApiError;
 
-/// AlterClientQuotas. All that a request says of one entity is done, or nothing of it.
+/// AlterClientQuotas. The changes to one entity are applied together or not at all.
 public final class Quotas {
     private final SecurityImage image;
     private final Map<ClientQuotaEntity, Command> commands = new LinkedHashMap<>();
@@ -55,7 +55,8 @@ public final class Quotas {
         return new Decision<>(request.validateOnly() ? List.of() : List.copyOf(quotas.commands.values()), response);
     }
 
-    /// The library's answer to a request that fails as a whole has no words of ours.
+    /// Rejects each entity separately, because Kafka's response to a request that fails as a whole would not carry
+    /// the error message.
     private void admit(ClusterImage image, MetadataAdmission admission) {
         commands.entrySet().removeIf(change -> {
             try {

@@ -30,10 +30,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 
-/// Users who log in by SCRAM: AlterUserScramCredentials and DescribeUserScramCredentials. Each user of a request
-/// succeeds or fails by itself, and may be in it once.
+/// AlterUserScramCredentials and DescribeUserScramCredentials. Each user in a request succeeds or fails on its own,
+/// and may appear only once.
 public final class ScramUsers {
-    /// As in Kafka: a login with more would keep a node busy.
+    /// Kafka's limit. More iterations would make authentication too expensive.
     static final int MAX_ITERATIONS = 16_384;
 
     private final SecurityImage image;
@@ -108,7 +108,7 @@ public final class ScramUsers {
         }
     }
 
-    /// A user who comes twice is left as he was, whatever the mechanisms.
+    /// A user that appears twice is left unchanged, even if the mechanisms differ.
     private boolean isFirstFor(String user) {
         if (errors.containsKey(user)) return false;
         if (changes.remove(user) == null) return true;
@@ -129,7 +129,7 @@ public final class ScramUsers {
         errors.put(user, new ApiError(error, why));
     }
 
-    /// Mechanisms and iterations, and nothing else of a credential. Nobody asked for means everybody.
+    /// Returns only the mechanisms and iteration counts. A request without users describes all of them.
     public static DescribeUserScramCredentialsResponseData describe(
             DescribeUserScramCredentialsRequestData request, SecurityImage image) {
         DescribeUserScramCredentialsResponseData response = new DescribeUserScramCredentialsResponseData();

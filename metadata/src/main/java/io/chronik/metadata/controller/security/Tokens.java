@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateDelegationTokenResponse;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// Delegation tokens (KIP-48): CreateDelegationToken, RenewDelegationToken, ExpireDelegationToken; for `requester`, at
-/// the time `now` in milliseconds since 1970.
+/// CreateDelegationToken, RenewDelegationToken and ExpireDelegationToken (KIP-48), for the principal `requester` at
+/// the time `now`, in milliseconds since the epoch.
 public final class Tokens {
     private static final short VERSION_WITH_REQUESTER = 3;
     private static final int MAX_EXPIRED_AT_ONCE = 1_000;
@@ -33,7 +33,7 @@ public final class Tokens {
     private final KafkaPrincipal requester;
     private final long now;
 
-    /// `maxLifeMs`: from its issue to its very end. `renewMs`: for how long a token is good without being renewed.
+    /// `maxLifeMs` is a token's maximum lifetime. `renewMs` is how long it stays valid without being renewed.
     public record Times(long maxLifeMs, long renewMs) {
         private static final String MAX_LIFE = "delegation.token.max.lifetime.ms";
         private static final String RENEW = "delegation.token.expiry.time.ms";
@@ -49,7 +49,7 @@ public final class Tokens {
         }
     }
 
-    /// `settings`: those of the node that decides.
+    /// `settings` are the controller's static settings.
     public Tokens(ClusterImage image, Map<String, String> settings, KafkaPrincipal requester, long now) {
         this.image = image;
         this.key = TokenSecret.of(settings);
@@ -58,7 +58,7 @@ public final class Tokens {
         this.now = now;
     }
 
-    /// `id`: a random one.
+    /// `id` must be random.
     public Decision<CreateDelegationTokenResponseData> create(CreateDelegationTokenRequestData request, Uuid id) {
         String owner = request.ownerPrincipalName();
         KafkaPrincipal ownedBy =
@@ -87,7 +87,7 @@ public final class Tokens {
                         .setHmac(key.get().passwordOf(token.id())));
     }
 
-    /// Older versions do not say who asked.
+    /// Older versions of the response have no requester.
     public static CreateDelegationTokenResponse response(CreateDelegationTokenResponseData answer, short version) {
         if (version >= VERSION_WITH_REQUESTER) return new CreateDelegationTokenResponse(answer);
         return new CreateDelegationTokenResponse(
@@ -112,7 +112,7 @@ public final class Tokens {
                 List.of(new SecurityCommand.SetToken(token.until(expires))), response.setExpiryTimestampMs(expires));
     }
 
-    /// A negative time ends the token at once.
+    /// A negative period expires the token at once.
     public Decision<ExpireDelegationTokenResponseData> expire(ExpireDelegationTokenRequestData request) {
         ExpireDelegationTokenResponseData response = new ExpireDelegationTokenResponseData();
         boolean atOnce = request.expiryTimePeriodMs() < 0;
@@ -132,7 +132,7 @@ public final class Tokens {
         return new Decision<>(List.of(command), response.setExpiryTimestampMs(expires));
     }
 
-    /// Removes tokens that are over.
+    /// Removes expired tokens.
     public static List<Command> sweep(ClusterImage image, long now) {
         return image.security().tokens().values().stream()
                 .filter(token -> token.isOver(now))
@@ -156,7 +156,7 @@ public final class Tokens {
                 .findAny();
     }
 
-    /// What was asked for, when it was something, and never more than `allowed`.
+    /// The requested period, capped at `allowed`. If none was requested, `allowed`.
     private static long atMost(long allowed, long asked) {
         return asked > 0 ? Math.min(allowed, asked) : allowed;
     }

@@ -1,4 +1,5 @@
-/// What the controller decides about users, rules, tokens and quotas; and how each of them is described from an image.
+/// The controller's decisions about ACLs, SCRAM users, delegation tokens and quotas, and the describe requests for
+/// them. Each class is a pure function of a request and a metadata image. [AclChanges] is the shortest example.
 @NullMarked
 package io.chronik.metadata.controller.security;
 

@@ -13,7 +13,8 @@ import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// How many partitions clients make and remove, as the controller counts them for all nodes (KIP-599). On its lane.
+/// Enforces `controller_mutation_rate`, the quota on created and deleted partitions (KIP-599). The controller
+/// counts for the whole cluster. Confined to the controller's lane.
 public final class ChangeLimits {
     private static final long NO_BOUND_NS = SECONDS.toNanos(86_400);
     private static final String WINDOWS = "controller.quota.window.num";
@@ -25,7 +26,7 @@ public final class ChangeLimits {
     private SecurityImage known = SecurityImage.EMPTY;
     private QuotaTable table = QuotaTable.EMPTY;
 
-    /// `settings`: those of this node.
+    /// `settings` are this node's static settings.
     public ChangeLimits(Map<String, String> settings, LongSupplier clockNs) {
         this.clockNs = clockNs;
         this.burstNs = SECONDS.toNanos(number(settings, WINDOWS, 11) * number(settings, WINDOW, 1));
@@ -36,8 +37,8 @@ public final class ChangeLimits {
         return set == null ? otherwise : Long.parseLong(set.trim());
     }
 
-    /// What counts for one request. `strict`: a client that has to wait is refused; older ones can't be told, so their
-    /// requests are carried out and they wait afterwards.
+    /// The quota of one request. If `strict`, a client that is over its quota is rejected. Older request versions
+    /// cannot carry that error, so they are executed and throttled afterwards.
     public Share of(SecurityImage security, String user, String client, boolean strict) {
         if (!security.quotas().equals(known.quotas())) table = QuotaTable.of(security);
         known = security;
@@ -73,7 +74,7 @@ public final class ChangeLimits {
             if (ns > 0) waitMs = (int) Math.min(Integer.MAX_VALUE, NANOSECONDS.toMillis(ns) + 1);
         }
 
-        /// For how long the client has to wait now.
+        /// The throttle time to report to the client.
         public int waitMs() {
             return waitMs;
         }

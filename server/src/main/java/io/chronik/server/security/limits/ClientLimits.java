@@ -8,8 +8,9 @@ import io.chronik.server.quorum.ImageListener;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// The quotas of clients on this node. As in Kafka, whoever has taken too much is told for how long he has to wait
-/// (`throttle_time_ms`), and none of his requests is read on that connection until then. Any thread.
+/// Enforces the produce, fetch and request-time quotas on this node. As in Kafka, a client that exceeds a quota
+/// gets a `throttle_time_ms` in its response, and the node reads no further request from that connection for that
+/// long. Thread-safe.
 public final class ClientLimits implements ImageListener {
     private static final double NS = 1e9;
     private static final long NO_BOUND_NS = TimeUnit.DAYS.toNanos(1);
@@ -33,12 +34,12 @@ public final class ClientLimits implements ImageListener {
         if (delta.security()) table = QuotaTable.of(delta.after().security());
     }
 
-    /// What `login` lets through is counted here.
+    /// Applies quotas to the requests that pass authentication.
     public Login after(Login login) {
         return (connection, requests) -> login.before(connection, new LimitedRequests(this, connection, requests));
     }
 
-    /// The same object as long as no quota changes.
+    /// Returns the same instance until a quota changes.
     QuotaTable table() {
         return table;
     }
@@ -47,11 +48,11 @@ public final class ClientLimits implements ImageListener {
         return clockNs.getAsLong();
     }
 
-    /// For how many milliseconds the holder has to wait after taking `amount`.
+    /// Charges `amount` to the quota, and returns the throttle time in milliseconds.
     long take(QuotaTable.Quota quota, double amount) {
         boolean ofTime = quota.holder().kind() == QuotaKind.REQUEST;
         long costNs = (long) Math.min((double) NO_BOUND_NS, amount / quota.perSecond() * NS);
-        // Who has sent expensive requests must still get an answer now and then: to be heard of by his group.
+        // Request-time throttling is capped at one window, so that a consumer's heartbeats still get through.
         long boundNs = ofTime ? windowNs : NO_BOUND_NS;
         long waitNs = spent.take(quota.holder(), costNs, burstNs, boundNs, nowNs());
         if (waitNs <= 0) return 0;
@@ -59,7 +60,7 @@ public final class ClientLimits implements ImageListener {
         return TimeUnit.NANOSECONDS.toMillis(waitNs) + 1;
     }
 
-    /// As much as the holder may ever take at once.
+    /// The largest amount that the quota allows at once.
     long burst(QuotaTable.Quota quota) {
         return (long) (quota.perSecond() * burstNs / NS);
     }

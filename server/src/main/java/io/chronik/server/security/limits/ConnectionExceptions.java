@@ -8,14 +8,14 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How many connections single addresses may have (`max.connections.per.ip.overrides`), as in `10.0.0.1:200,host:100`.
+/// Parses `max.connections.per.ip.overrides`, such as `10.0.0.1:200,host:100`.
 public final class ConnectionExceptions {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionExceptions.class);
     private static final String SETTING = "max.connections.per.ip.overrides";
 
     private ConnectionExceptions() {}
 
-    /// Looks up names of hosts, once. One that is unknown is passed over.
+    /// Resolves host names once, and skips those that cannot be resolved.
     public static Map<InetAddress, Integer> of(NodeSettings settings) {
         Map<InetAddress, Integer> exceptions = new HashMap<>();
         for (String one : settings.list(SETTING)) {

@@ -18,15 +18,16 @@ import java.util.function.LongSupplier;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/// How fast clients may connect: to this node and to each listener (`max.connection.creation.rate`), which then accept
-/// more slowly, and from each address (the quota `connection_creation_rate`), whose surplus is refused. Any thread.
+/// Limits new connections. Above `max.connection.creation.rate` of the node or of a listener, connections are
+/// accepted more slowly. Above an address's `connection_creation_rate` quota, or a listener's `max.connections`,
+/// they are closed. Thread-safe.
 public final class ConnectionRates implements ImageListener {
     private static final String RATE = "max.connection.creation.rate";
     private static final String MAX = "max.connections";
     private static final int NONE = Integer.MAX_VALUE;
     private static final double NS = 1e9;
 
-    /// Of addresses; `usual` counts for all others.
+    /// The rates by IP address. `usual` is the default for all other addresses.
     private record OfAddresses(Map<InetAddress, Double> rates, double usual) {
         static final OfAddresses UNLIMITED = new OfAddresses(Map.of(), NONE);
 
@@ -81,7 +82,7 @@ public final class ConnectionRates implements ImageListener {
         return new OfAddresses(rates, usual[0]);
     }
 
-    /// For the connections of one listener.
+    /// The limits of one listener.
     public Admission of(String listener) {
         String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
         return new OfListener(listener, number(prefix + RATE), number(prefix + MAX));
@@ -92,7 +93,7 @@ public final class ConnectionRates implements ImageListener {
         return set == null ? NONE : Integer.parseInt(set.strip());
     }
 
-    /// How long the next connection has to wait after one more; at most a window, as in Kafka.
+    /// Charges one connection, and returns how long to delay the next one. As in Kafka, that is at most one window.
     private long take(Object holder, double perSecond) {
         if (perSecond >= NONE) return 0;
         long waitNs = spent.take(holder, (long) (NS / perSecond), burstNs, windowNs, clockNs.getAsLong());

@@ -2,10 +2,10 @@ package io.chronik.server.security.limits;
 
 import io.chronik.metadata.security.QuotaKind;
 
-/// What limits tell metrics. Any thread: cheap, never throws.
+/// Counts throttled requests. Called on any thread; must be cheap and must not throw.
 @FunctionalInterface
 public interface LimitMeter {
-    /// A client has to wait because of its quota of this kind.
+    /// A client was throttled by its quota of this kind.
     void onThrottled(QuotaKind kind);
 
     LimitMeter NONE = _ -> {};

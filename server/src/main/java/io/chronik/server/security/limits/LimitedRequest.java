@@ -9,19 +9,19 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 
-/// A request whose cost is counted when it is answered. A client that has taken too much is told so, and its connection
-/// pauses; the answer itself is not held back.
+/// A request whose cost is charged to its client's quotas when it completes. If a quota is exceeded, the response
+/// carries the throttle time and the connection is paused. The response itself is not delayed.
 final class LimitedRequest extends ForwardedRequest {
     private static final long HANDLING = -1;
 
     private final IdentifiedConnection connection;
     private final ClientLimits limits;
     private final Quotas quotas;
-    /// The time that its event loop spent on it; [#HANDLING] while it does.
+    /// The time spent on the event loop, or [#HANDLING] while the handler is still running there.
     private volatile long spentNs = HANDLING;
-    /// The time of its finished parts off the event loop.
+    /// The time of the completed work off the event loop.
     private final AtomicLong offLoopNs = new AtomicLong();
-    /// When the part began that is running off the event loop; 0 when none is.
+    /// When the current work off the event loop started; 0 if there is none.
     private volatile long offLoopSinceNs;
 
     LimitedRequest(ClientRequest request, IdentifiedConnection connection, ClientLimits limits, Quotas quotas) {
@@ -52,7 +52,7 @@ final class LimitedRequest extends ForwardedRequest {
 
     @Override
     public void reply(AbstractResponse response) {
-        // The controller may have found that the client changes too much.
+        // The response can already carry a throttle time from the controller's mutation quota.
         long waitMs = Math.max(response.throttleTimeMs(), Math.max(waitForBytes(response), waitForTime()));
         if (waitMs > 0) {
             response.maybeSetThrottleTimeMs((int) Math.min(Integer.MAX_VALUE, waitMs));
@@ -85,7 +85,7 @@ final class LimitedRequest extends ForwardedRequest {
                 : 0;
     }
 
-    /// In percent of one thread's seconds.
+    /// `request_percentage` is in percent of one thread's time, so 10 ms cost one unit.
     private long waitForTime() {
         if (quotas.time() == null) return 0;
         long ns = spentNs == HANDLING ? limits.nowNs() - receivedNs() : spentNs;

@@ -11,14 +11,14 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/// The requests of one connection, counted where quotas are set. On its event loop.
+/// Applies the client quotas to the requests of one connection. Runs on the connection's event loop.
 final class LimitedRequests implements RequestHandler {
     private final ClientLimits limits;
     private final IdentifiedConnection connection;
     private final RequestHandler requests;
     private Quotas known = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);
 
-    /// Those that count for a client. What has not changed since is not looked up again.
+    /// The quotas that apply to a client, cached until the table, the principal or the client id changes.
     record Quotas(
             QuotaTable table,
             KafkaPrincipal principal,
@@ -85,7 +85,8 @@ final class LimitedRequests implements RequestHandler {
         return known;
     }
 
-    /// Or the wait for one large answer would be longer than any client's patience.
+    /// Caps the size of a fetch at the burst. Otherwise one large response could throttle a client beyond its
+    /// timeouts.
     private void bound(FetchRequestData fetch, Quota quota) {
         fetch.setMaxBytes((int) Math.min(fetch.maxBytes(), Math.max(1, limits.burst(quota))));
     }

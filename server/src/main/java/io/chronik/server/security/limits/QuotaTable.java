@@ -8,11 +8,11 @@ import java.util.Map;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
-/// The quotas of users and client ids, as they are looked up. Immutable.
+/// An index of the quotas for users and client ids. Immutable.
 final class QuotaTable {
     static final QuotaTable EMPTY = new QuotaTable(Map.of());
 
-    /// A part of an entity: nothing, the default, or a name.
+    /// Stands in for the user or client id of an entity that has no name there.
     private enum Part {
         ABSENT,
         DEFAULT
@@ -20,10 +20,11 @@ final class QuotaTable {
 
     private record Entity(Object user, Object client) {}
 
-    /// Who shares a quota: all connections of `user`, of `client`, or of both together; an empty text stands for any.
+    /// Identifies the connections that share a quota: those of a user, of a client id, or of both. An empty string
+    /// matches any.
     record Holder(QuotaKind kind, String user, String client) {}
 
-    /// @param perSecond as much as the holder may take
+    /// @param perSecond the rate that the holder may use
     record Quota(Holder holder, double perSecond) {}
 
     private final Map<QuotaKind, Map<Entity, Double>> byKind;
@@ -52,8 +53,8 @@ final class QuotaTable {
         return name == null ? Part.DEFAULT : name;
     }
 
-    /// The one that fits best, in Kafka's order: users with client ids before users alone, and both before client ids;
-    /// what is set for a user before what is set for all.
+    /// The most specific quota, in Kafka's order of precedence: a named user before the default user; for each,
+    /// with a client id before without one; client ids alone come last.
     @Nullable
     Quota find(QuotaKind kind, String user, String client) {
         Map<Entity, Double> quotas = byKind.get(kind);

@@ -3,18 +3,18 @@ package io.chronik.server.security.limits;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/// What each holder of a quota has spent of it: until when its rate would have to run to pay for that. Any thread.
+/// A token bucket for each key, stored as the time at which the key's usage so far will be paid off. Thread-safe.
 ///
-/// Who has spent nothing for a while may take `burstNs` worth of his rate at once; beyond, he waits until he is within
-/// it again. So in the long run nobody gets more than his rate, whatever the size of his requests.
+/// After an idle period, a key can use `burstNs` worth of its rate at once. Beyond that, it must wait until it is
+/// within the burst again. So the long-term rate holds for requests of any size.
 final class Spent<K> {
     private static final int MIN_SWEPT = 1_000;
 
     private final ConcurrentMap<K, Long> paidAtNs = new ConcurrentHashMap<>();
     private volatile int sweepAt = MIN_SWEPT;
 
-    /// Takes what costs `costNs` of the holder's time, and tells for how many nanoseconds he has to wait now; 0 or less
-    /// when he need not. At most `maxDebtNs` beyond the burst are remembered.
+    /// Charges `costNs`, and returns how many nanoseconds the holder must wait, or at most 0 if it need not. Debt
+    /// beyond the burst is capped at `maxDebtNs`.
     long take(K holder, long costNs, long burstNs, long maxDebtNs, long nowNs) {
         long mostNs = burstNs + maxDebtNs;
         long takenNs = Math.min(costNs, mostNs);
@@ -26,13 +26,13 @@ final class Spent<K> {
         return paidNs - nowNs - burstNs;
     }
 
-    /// How long the holder would have to wait, when he took nothing.
+    /// How long the holder must wait, without charging anything.
     long waitNs(K holder, long burstNs, long nowNs) {
         Long paidNs = paidAtNs.get(holder);
         return paidNs == null ? 0 : paidNs - nowNs - burstNs;
     }
 
-    /// Who owes nothing is as good as new.
+    /// Forgets keys without debt, which behave like new ones.
     private void sweep(long nowNs) {
         paidAtNs.values().removeIf(paidNs -> paidNs - nowNs <= 0);
         sweepAt = Math.max(MIN_SWEPT, 2 * paidAtNs.size());

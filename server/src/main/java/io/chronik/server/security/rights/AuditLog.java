@@ -32,14 +32,14 @@ final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     static final long PERIOD_MS = 1_000;
     static final int LINES_IN_PERIOD = 10;
-    /// Addresses that are counted apart; the others share one count.
+    /// How many addresses get their own allowance. All further addresses share one.
     static final int MAX_SOURCES = 1_000;
     /// How long a written decision is remembered at most.
     static final long RECENT_MS = 600_000;
     /// When this many are remembered, only the allowance per address is left. It also bounds `backlog`.
     static final int MAX_RECENT = 20_000;
 
-    /// Who sent a request. `api` is its name, or the path of an HTTP request.
+    /// The sender of a request. `api` is the API's name, or the path of an HTTP request.
     record Origin(KafkaPrincipal who, InetAddress from, String clientId, String api) {
         static Origin of(ClientRequest request) {
             return new Origin(
@@ -50,7 +50,7 @@ final class AuditLog {
         }
     }
 
-    /// One authorization decision; `rule` is only looked for when there is a line.
+    /// One authorization decision. `rule` gives the reason, and is called only if the line is written.
     record Entry(Origin origin, Ask ask, boolean allowed, Supplier<String> rule) {
         /// With the reason that `state` gives. The authorizer learns of new ACLs a moment before the state does, and
         /// then the state's reason would contradict the decision.
@@ -71,7 +71,7 @@ final class AuditLog {
 
     private final Lane lane;
 
-    /// Of this second. Guarded by this, like the fields below.
+    /// The counts of the current second, by address. Guarded by `this`, like the fields below.
     private final Map<String, Count> sources = new HashMap<>();
 
     /// Fingerprints of decisions, because names can be long.

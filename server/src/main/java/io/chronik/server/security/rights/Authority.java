@@ -20,7 +20,8 @@ import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 
-/// Decides by [Rules] as Kafka does: with Kafka's own StandardAuthorizer. One thread tells it the rules; any may ask.
+/// Evaluates an [AclPolicy] with Kafka's own `StandardAuthorizer`, so that ACLs mean exactly what they mean in
+/// Kafka. One thread updates it; any thread may query it.
 final class Authority {
     private final StandardAuthorizer authorizer = new StandardAuthorizer();
     private final Map<AclBinding, Uuid> known = new HashMap<>();
@@ -30,8 +31,8 @@ final class Authority {
         authorizer.completeInitialLoad();
     }
 
-    /// What differs from the rules before is changed; who asks meanwhile may find some of it. New rules that allow less
-    /// are there before others go.
+    /// Applies the difference to the previous policy. A concurrent query can see a partial update. New ACLs are
+    /// added before old ones are removed, so replacing one DENY by another never leaves a gap.
     void follow(Rules rules) {
         authorizer.configure(Map.of(
                 StandardAuthorizer.SUPER_USERS_CONFIG,
@@ -61,11 +62,11 @@ final class Authority {
 
     boolean allows(AuthorizableRequestContext request, AclOperation operation, ResourceType type, String name) {
         ResourcePattern resource = new ResourcePattern(type, name, PatternType.LITERAL);
-        Action action = new Action(operation, resource, 1, false, false); // [AuditLog] tells of it.
+        Action action = new Action(operation, resource, 1, false, false); // Logged by AuditLog.
         return authorizer.authorize(request, List.of(action)).getFirst() == AuthorizationResult.ALLOWED;
     }
 
-    /// Whether there may be a resource of this kind on which `operation` is allowed.
+    /// Whether `operation` is allowed on at least one possible resource of this type.
     boolean allowsSome(AuthorizableRequestContext request, AclOperation operation, ResourceType type) {
         return authorizer.authorizeByResourceType(request, operation, type) == AuthorizationResult.ALLOWED;
     }

@@ -12,7 +12,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 
-/// The sender of one request, as the rules see it.
+/// The permissions of one request's sender according to the ACLs. Denials always go to the audit log, and so do
+/// allowed operations if `logsAllowed` is set.
 record Caller(ClientRequest request, Decisions decisions, Authority authority, AuditLog audit, boolean changes)
         implements Access {
     @Override

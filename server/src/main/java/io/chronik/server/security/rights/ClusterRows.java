@@ -24,7 +24,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
-/// What is asked of the cluster as a whole, and how a client begins.
+/// The permissions that cluster-wide requests and FindCoordinator require.
 final class ClusterRows {
     private static final Right DESCRIBE_TRANSACTION = Right.of(ResourceType.TRANSACTIONAL_ID, AclOperation.DESCRIBE);
     private static final Right CREATE_TOKENS = Right.of(ResourceType.USER, AclOperation.CREATE_TOKENS);
@@ -107,7 +107,8 @@ final class ClusterRows {
         return type == CoordinatorType.TRANSACTION.id() ? DESCRIBE_TRANSACTION.on(key) : null;
     }
 
-    /// For oneself anybody may have a token. Who is not logged in, or by a token, gets none: its handler says so.
+    /// Any user may create a token for themselves. The handler rejects clients that are anonymous or authenticated
+    /// with a token.
     private static Row<CreateDelegationTokenRequestData, ApiMessage> createToken() {
         return Row.changing(ApiKeys.CREATE_DELEGATION_TOKEN, Step.whole(CREATE_TOKENS, passage -> {
             String owner = passage.asked().ownerPrincipalName();
@@ -135,7 +136,8 @@ final class ClusterRows {
                                 .toList()))));
     }
 
-    /// Those whom a token names, and those who have a right on it or on its owner.
+    /// A token is visible to its owner, requester and renewers, and to principals with a permission on the token or
+    /// on its owner.
     private static boolean maySee(Access access, DescribedDelegationToken token) {
         KafkaPrincipal owner = new KafkaPrincipal(token.principalType(), token.principalName());
         KafkaPrincipal who = access.who();

@@ -18,7 +18,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/// Settings: those of a topic or a group need a right on it, all others one on the cluster.
+/// The permissions that describing and altering configs require: on the topic or group for their configs, and on
+/// the cluster for all others.
 final class ConfigRows {
     private static final List<Right> DESCRIBE = on(AclOperation.DESCRIBE_CONFIGS);
     private static final List<Right> ALTER = on(AclOperation.ALTER_CONFIGS);
@@ -39,7 +40,7 @@ final class ConfigRows {
                 ClusterRows.needing(AclOperation.DESCRIBE_CONFIGS, ApiKeys.LIST_CONFIG_RESOURCES));
     }
 
-    /// Null for a kind of resource that has no settings.
+    /// Null for an unknown resource type, which the handler rejects.
     private static @Nullable Ask ask(List<Right> rights, byte type, String name) {
         return switch (ConfigResource.Type.forId(type)) {
             case TOPIC -> rights.get(0).on(name);

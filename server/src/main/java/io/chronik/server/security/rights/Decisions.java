@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// What was decided for one connection since the rules last changed, as far as it is asked all the time: what producers
-/// write to, and consumers read. Any thread.
+/// Caches one connection's authorization decisions for Produce and Fetch, until the ACLs or the principal change.
+/// Thread-safe.
 final class Decisions {
-    /// Beyond it, all is forgotten: a client that asks for ever new names takes no more than some 100 KB.
+    /// The cache is cleared at this size, which limits a client that keeps using new names to about 100 KB.
     static final int MAX = 500;
 
     final SecurityState state;
@@ -21,7 +21,7 @@ final class Decisions {
         this.who = who;
     }
 
-    /// Whether they still count for `connection`. A state that is another object is another one.
+    /// Whether the cache is still valid for `connection`. States are compared by identity, which is cheap.
     @SuppressWarnings("ReferenceEquality")
     boolean fit(SecurityState now, ClientConnection connection) {
         return state == now && who.equals(connection.principal());

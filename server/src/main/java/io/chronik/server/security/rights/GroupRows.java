@@ -32,7 +32,8 @@ import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// Groups and their members; what they commit is in [OffsetRows].
+/// The permissions that group membership and group administration require. [OffsetAuthorization] covers committed
+/// offsets.
 final class GroupRows {
     static final Right READ = Right.of(ResourceType.GROUP, AclOperation.READ);
     static final Right DELETE = Right.of(ResourceType.GROUP, AclOperation.DELETE);
@@ -58,7 +59,7 @@ final class GroupRows {
         return Row.of(api, Step.whole(READ, passage -> READ.on(groupId.apply(passage.asked()))));
     }
 
-    /// One that names no protocol is wrong for whoever sends it.
+    /// A request without a protocol type or name is invalid for every client, and the handler rejects it.
     private static Row<SyncGroupRequestData, ApiMessage> sync() {
         return Row.of(
                 ApiKeys.SYNC_GROUP,
@@ -73,7 +74,7 @@ final class GroupRows {
         return Row.of(
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                 Step.whole(READ, passage -> READ.on(passage.asked().groupId())),
-                // Topics that a pattern finds are looked at by the coordinator, which has them.
+                // The coordinator authorizes the topics that match a regular expression.
                 new Step<>(List.of(new Need(DESCRIBE_TOPIC, Without.ALL_REFUSED)), passage -> {
                     List<String> subscribed = passage.asked().subscribedTopicNames();
                     if (subscribed == null) return;
@@ -137,7 +138,7 @@ final class GroupRows {
                         })));
     }
 
-    /// A group that uses a topic which the client may not describe is not described at all.
+    /// A group is not described at all if it is assigned a topic that the client may not describe.
     private static ConsumerGroupDescribeResponseData.DescribedGroup shown(
             ConsumerGroupDescribeResponseData.DescribedGroup group, boolean operations, Access access) {
         Set<String> topics = new HashSet<>();

@@ -26,8 +26,8 @@ import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// What there is: topics, partitions and nodes. Topics that a client may not describe are not shown to it, and it does
-/// not learn whether those that it names exist.
+/// The permissions that describing topics, partitions and nodes requires. Topics that a client may not describe are
+/// omitted, and the client does not learn whether the ones that it names exist.
 final class MetadataRows {
     private static final short FIRST_METADATA_BY_ID = 12;
     private static final Right DESCRIBE = Right.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
@@ -75,7 +75,7 @@ final class MetadataRows {
         if (toCreate.isEmpty()) passage.asked().setAllowAutoTopicCreation(false);
         if (refused.isEmpty()) return;
         passage.tookOut(() -> refused.forEach(one -> topics.add(one.part())));
-        // In version 0, no topic stands for all.
+        // In version 0, an empty list means all topics.
         boolean asksForAll = topics.isEmpty() && passage.version() == 0;
         passage.change(answer -> {
             if (asksForAll) answer.topics().clear();
@@ -124,7 +124,7 @@ final class MetadataRows {
         }));
     }
 
-    /// Otherwise the request is wrong, and its handler says so.
+    /// If not, the request is invalid and its handler rejects it.
     private static boolean isCursorAmong(List<TopicRequest> topics, DescribeTopicPartitionsRequestData asked) {
         var cursor = asked.cursor();
         return cursor == null
@@ -132,8 +132,8 @@ final class MetadataRows {
                         && topics.stream().anyMatch(topic -> topic.name().equals(cursor.topicName())));
     }
 
-    /// A page of all topics is one of those that the client may see, so that pages are full and a cursor names none of
-    /// the others.
+    /// Turns a request for all topics into one for the topics that the client may describe. That keeps pages full,
+    /// and keeps the names of other topics out of the cursor.
     private static void nameAll(
             Passage<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> passage) {
         var cursor = passage.asked().cursor();
@@ -159,7 +159,7 @@ final class MetadataRows {
         });
         if (topics.isEmpty()) passage.leftNothing();
         else if (cursor != null && !isCursorAmong(topics, passage.asked())) {
-            // The cursor is on a topic that is not allowed any more: the page begins behind it.
+            // The cursor points to a topic that is now denied, so the page starts after it.
             topics.removeIf(topic -> topic.name().compareTo(cursor.topicName()) < 0);
             passage.asked().setCursor(null);
             if (topics.isEmpty()) passage.leftNothing();

@@ -37,7 +37,8 @@ import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// What groups have committed. Who may not describe a topic does not see its offsets.
+/// The permissions that committing, fetching and deleting offsets require. A client sees the offsets of only those
+/// topics that it may describe.
 final class OffsetRows {
     private static final short FIRST_WITH_GROUPS = 8;
     private static final Right READ_TOPIC = Right.of(ResourceType.TOPIC, AclOperation.READ);
@@ -79,7 +80,7 @@ final class OffsetRows {
                         .toList());
     }
 
-    /// An error of the group counts for all that was asked of it.
+    /// A group-level error applies to the whole request, so no topics are added to such a response.
     private static Row<OffsetDeleteRequestData, OffsetDeleteResponseData> delete() {
         return Row.changing(
                 ApiKeys.OFFSET_DELETE,
@@ -118,7 +119,7 @@ final class OffsetRows {
         }));
     }
 
-    /// Up to version 7, of one group.
+    /// Up to version 7, a request names a single group.
     private static void fetchOfOne(Passage<OffsetFetchRequestData, OffsetFetchResponseData> passage) {
         if (!passage.access().may(GroupRows.DESCRIBE.on(passage.asked().groupId()))) {
             passage.refuse(GroupRows.DESCRIBE.missing());
@@ -156,7 +157,7 @@ final class OffsetRows {
         List<OffsetFetchRequestGroup> groups = passage.asked().groups();
         List<Refused<OffsetFetchRequestGroup>> refused =
                 Step.takeOut(groups, (group, _) -> GroupRows.DESCRIBE.on(group.groupId()), passage);
-        // By the place of a group among those that are left, as a group may be asked for twice.
+        // Indexed by position among the remaining groups, because a request can name a group twice.
         List<BiConsumer<OffsetFetchResponseGroup, Access>> changes = new ArrayList<>();
         for (OffsetFetchRequestGroup group : groups) changes.add(ofGroup(group, passage));
         passage.change(answer -> {

@@ -11,12 +11,12 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 
-/// Pages about the cluster are for who may DESCRIBE it: a user with a password, or an anonymous visitor if a rule lets
-/// its address.
+/// Authorizes the HTTP endpoints that describe the cluster. They require DESCRIBE on the cluster, either for a user
+/// who sends a password, or for `User:ANONYMOUS` from the client's address.
 record PageAccess(Rights rights, BiFunction<String, String, Optional<KafkaPrincipal>> logins) implements PageRights {
     private static final Right DESCRIBE = Right.onCluster(AclOperation.DESCRIBE);
 
-    /// As the authorizer sees it: like an open client that describes the cluster.
+    /// Presents an HTTP request to the authorizer as a DescribeCluster request over plaintext.
     private record Asking(KafkaPrincipal principal, InetAddress clientAddress) implements AuthorizableRequestContext {
         @Override
         public String listenerName() {

@@ -42,7 +42,7 @@ import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// Records: written, read, deleted, and where they are.
+/// The permissions that producing, fetching and deleting records, and looking up their offsets require.
 final class RecordRows {
     private static final short FIRST_PRODUCE_BY_ID = 13;
     private static final Right READ = Right.of(ResourceType.TOPIC, AclOperation.READ);
@@ -85,7 +85,8 @@ final class RecordRows {
                                                 .toList())))));
     }
 
-    /// A session remembers what it reads: the handler asks for each topic, each time that it reads it ([Rights#of]).
+    /// A fetch session reads topics that the request does not name, so the fetch handler itself authorizes each
+    /// topic on every fetch. This entry only documents the requirement.
     private static Row<?, ?> fetch() {
         return Row.of(ApiKeys.FETCH, new Step<>(List.of(new Need(READ, Without.PART_REFUSED)), _ -> {}));
     }

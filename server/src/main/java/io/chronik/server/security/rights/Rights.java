@@ -28,11 +28,11 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.jspecify.annotations.Nullable;
 
-/// Stands before all handlers of clients' listeners: a request comes to its handler through its row of the
-/// [table][RightsTable] alone. While authorization is off, it goes straight on. Administrative changes are logged
-/// either way.
+/// Authorizes every request on the client listeners. A request reaches its handler only through its entry in the
+/// [AuthorizationTable]. While authorization is disabled, the permission checks are skipped. Administrative changes
+/// go to the audit log in both cases.
 ///
-/// Follows the cluster's rules. Until it has been told of them, nobody may do anything.
+/// The ACLs come from the metadata. Until the first metadata image has arrived, everything is denied. Thread-safe.
 public final class Rights implements Guard, ReadRights, ImageListener {
     private static final Right READ_TOPIC = Right.of(ResourceType.TOPIC, AclOperation.READ);
 
@@ -46,7 +46,7 @@ public final class Rights implements Guard, ReadRights, ImageListener {
     private final Map<Long, Decisions> byConnection = new ConcurrentHashMap<>();
     private volatile SecurityState state;
 
-    /// `autoCreate`: whether a topic is made when a client asks for it. `lane` is for this alone.
+    /// `lane` must be used for nothing but the audit log.
     public Rights(NodeSettings settings, Supplier<ClusterImage> image, boolean autoCreate, Lane lane) {
         this.settings = settings;
         this.ground = new Ground(image, autoCreate);
@@ -91,7 +91,7 @@ public final class Rights implements Guard, ReadRights, ImageListener {
         return topic -> caller.may(READ_TOPIC.on(topic));
     }
 
-    /// For the group coordinator: which topics a member may know of.
+    /// The authorizer for the group coordinator, which filters the topics that match a member's regular expression.
     public Authorizer authorizer() {
         return new TopicSight((request, action) -> {
             SecurityState now = state;
@@ -105,12 +105,13 @@ public final class Rights implements Guard, ReadRights, ImageListener {
         });
     }
 
-    /// For HTTP: pages about the cluster are for who may describe it. `logins` finds users by name and password.
+    /// The authorizer for HTTP endpoints. `passwords` authenticates a user by name and password.
     public PageRights pages(BiFunction<String, String, Optional<KafkaPrincipal>> logins) {
         return new PageAccess(this, logins);
     }
 
-    /// Whether rules count at all; a node that starts shows its pages all the time where they do not.
+    /// Whether authorization is enabled. Before the first metadata image the node's settings decide, so that an
+    /// unsecured node serves its HTTP endpoints while it starts.
     public boolean count() {
         SecurityState now = state;
         return now.equals(UNKNOWN)
@@ -118,7 +119,7 @@ public final class Rights implements Guard, ReadRights, ImageListener {
                 : now.decides();
     }
 
-    /// Whether somebody may do something for which there is no request of Kafka's; `what` is for the audit log.
+    /// Authorizes an operation that is not a Kafka request. `what` names it in the audit log.
     boolean may(Ask ask, AuthorizableRequestContext who, String what) {
         SecurityState now = state;
         boolean allowed = now.isFree(who.principal(), who.securityProtocol())

@@ -16,11 +16,12 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/// All that decides about rights, and which of it decides a question. The decisions that count are those of
-/// [Authority], which are quicker and the same.
+/// The ACLs and the settings that go with them. This class explains a decision by naming the ACL behind it, for the
+/// audit log and the CLI. Requests are authorized by [AclAuthorizer], which is faster and reaches the same
+/// decisions.
 ///
-/// @param superUsers as `Type:name`; they may do everything
-/// @param allowsWithoutRule what counts for a resource that no rule is about
+/// @param superUsers principals as `Type:name` that are allowed everything
+/// @param allowIfNoAcl the decision for a resource that no ACL matches (`allow.everyone.if.no.acl.found`)
 public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean allowsWithoutRule) {
     private static final String ANY = "*";
     private static final String ANYBODY = KafkaPrincipal.USER_TYPE + ":" + ANY;
@@ -30,10 +31,10 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
     private static final Set<AclOperation> IMPLY_DESCRIBE =
             Set.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.ALTER);
 
-    /// Whether something is allowed, and why, in words that name the rule.
+    /// A decision, and the ACL or setting that caused it.
     public record Verdict(boolean allowed, String rule) {}
 
-    /// Reads a setting of principals. Names of certificates have commas, so semicolons separate them.
+    /// Parses a list of principals. They are separated by semicolons, because distinguished names contain commas.
     public static Set<String> principals(String text) {
         Set<String> principals = new LinkedHashSet<>();
         Arrays.stream(text.split(";"))
@@ -43,13 +44,13 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
         return principals;
     }
 
-    /// Whether `chronik.security` makes them count in a cluster that has users, or none. Whoever removes the last user
-    /// does not open the cluster again.
+    /// Whether the value `security` of `chronik.security` enables authorization. ACLs and super users are enough to
+    /// keep it enabled, so deleting the last user does not open the cluster again.
     public boolean count(String security, boolean hasUsers) {
         return !security.equals(SecurityMode.OFF) && (hasUsers || !acls.isEmpty() || !superUsers.isEmpty());
     }
 
-    /// Whether `principal`, who comes from the address `host`, may do `operation` on a resource. Looks at all rules.
+    /// Decides whether `principal`, connecting from `host`, may perform `operation` on a resource. Scans all ACLs.
     public Verdict judge(
             KafkaPrincipal principal, String host, AclOperation operation, ResourceType type, String name) {
         String who = principal.getPrincipalType() + ":" + principal.getName();
@@ -70,7 +71,7 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
                 : new Verdict(false, "no rule is about it");
     }
 
-    /// Whether there can be a resource of `type` on which `operation` is allowed: tries a name for each ALLOW.
+    /// Decides whether `operation` is allowed on any possible resource of `type`, by trying a name for each ALLOW.
     Verdict judgeAny(KafkaPrincipal principal, String host, AclOperation operation, ResourceType type) {
         Verdict unnamed = judge(principal, host, operation, type, UNNAMED);
         if (unnamed.allowed()) return unnamed;
@@ -112,7 +113,7 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
                 : pattern.name().equals(name) || pattern.name().equals(ANY);
     }
 
-    /// Who may read, write, delete or alter something may describe it. A refusal of one refuses nothing else.
+    /// Allowing READ, WRITE, DELETE or ALTER implies DESCRIBE. Denying an operation implies nothing else.
     private static boolean covers(AccessControlEntry entry, AclOperation operation) {
         if (entry.operation() == AclOperation.ALL || entry.operation() == operation) return true;
         if (entry.permissionType() == AclPermissionType.DENY) return false;
@@ -120,7 +121,7 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
                 || (operation == AclOperation.DESCRIBE_CONFIGS && entry.operation() == AclOperation.ALTER_CONFIGS);
     }
 
-    /// As in `ALLOW User:ann READ on PREFIXED TOPIC orders- from *`.
+    /// Formats an ACL, for example as `ALLOW User:ann READ on PREFIXED TOPIC orders- from *`.
     public static String text(AclBinding acl) {
         return acl.entry().permissionType() + " " + acl.entry().principal() + " "
                 + acl.entry().operation() + " on " + acl.pattern().patternType() + " "

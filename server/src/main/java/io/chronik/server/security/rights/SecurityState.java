@@ -19,8 +19,8 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 /// from what a node reports, so both explain a decision in the same way.
 ///
 /// @param mode `chronik.security`: `off`, `optional` or `required`
-/// @param decides whether authorization is enabled
-/// @param anonymousMayAll while a cluster is being secured, anonymous plaintext clients are not subject to ACLs
+/// @param enabled whether authorization is enabled
+/// @param exemptsAnonymous while a cluster is being secured, anonymous plaintext clients are not subject to ACLs
 public record SecurityState(String mode, boolean decides, boolean anonymousMayAll, Rules rules) {
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final String SUPER_USERS = "super.users";
@@ -48,12 +48,12 @@ public record SecurityState(String mode, boolean decides, boolean anonymousMayAl
         return of(effective, security.acls(), !security.credentials().isEmpty());
     }
 
-    /// Whether ACLs do not apply to such a client.
+    /// Whether such a client is exempt from the ACLs.
     boolean isFree(KafkaPrincipal who, SecurityProtocol protocol) {
         return anonymousMayAll && protocol == SecurityProtocol.PLAINTEXT && who.equals(KafkaPrincipal.ANONYMOUS);
     }
 
-    /// The decision about `right` on the resource `name` for a client at the address `host`, with its reason.
+    /// Decides about `permission` on the resource `name` for a client at the address `host`, and gives the reason.
     public Rules.Verdict explain(KafkaPrincipal who, SecurityProtocol protocol, String host, Right right, String name) {
         if (!decides) return new Rules.Verdict(true, "rules do not count yet: chronik.security is " + mode);
         if (isFree(who, protocol))

@@ -26,7 +26,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/// Topics: made, grown, deleted.
+/// The permissions that creating topics, adding partitions and deleting topics require.
 final class TopicRows {
     private static final Right CREATE =
             Right.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
@@ -51,7 +51,7 @@ final class TopicRows {
                         List.of(CREATE),
                         CreateTopicsRequestData::topics,
                         (topic, passage) ->
-                                // The controller refuses both, whoever asks.
+                                // The controller rejects both cases for every client.
                                 topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)
                                                 || passage.asked()
                                                                 .topics()
@@ -80,7 +80,7 @@ final class TopicRows {
                                                 .setConfigs(List.of())))));
     }
 
-    /// Without DESCRIBE nobody learns whether a name exists, nor the name that goes with an id.
+    /// Without DESCRIBE, a client learns neither whether a name exists nor which name belongs to an id.
     ///
     /// The controller can know a topic before this node does. So a topic that is unknown here is forwarded only for
     /// a client that would be allowed to delete it.

@@ -15,8 +15,8 @@ import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 
-/// For the group coordinator, which finds the topics of a pattern: a member gets those that it may describe. All it
-/// does is to decide.
+/// Adapts a decision function to Kafka's `Authorizer` interface, which the group coordinator uses to hide topics
+/// that a member may not describe. It cannot list or change ACLs.
 record TopicSight(BiPredicate<AuthorizableRequestContext, Action> allows) implements Authorizer {
     @Override
     public List<AuthorizationResult> authorize(AuthorizableRequestContext request, List<Action> actions) {
@@ -33,18 +33,18 @@ record TopicSight(BiPredicate<AuthorizableRequestContext, Action> allows) implem
     @Override
     public List<? extends CompletionStage<AclCreateResult>> createAcls(
             AuthorizableRequestContext request, List<AclBinding> acls) {
-        throw new UnsupportedOperationException("the controller changes rules");
+        throw new UnsupportedOperationException("ACLs are changed through the controller");
     }
 
     @Override
     public List<? extends CompletionStage<AclDeleteResult>> deleteAcls(
             AuthorizableRequestContext request, List<AclBindingFilter> filters) {
-        throw new UnsupportedOperationException("the controller changes rules");
+        throw new UnsupportedOperationException("ACLs are changed through the controller");
     }
 
     @Override
     public Iterable<AclBinding> acls(AclBindingFilter filter) {
-        throw new UnsupportedOperationException("the metadata has the rules");
+        throw new UnsupportedOperationException("ACLs are read from the metadata image");
     }
 
     @Override

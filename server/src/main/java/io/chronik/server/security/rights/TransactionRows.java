@@ -34,9 +34,9 @@ import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// Producers' ids and their transactions.
+/// The permissions that producer ids and transactions require.
 final class TransactionRows {
-    private static final short FIRST_ADDING_OF_NODES = 4;
+    private static final short FIRST_BROKER_VERSION = 4;
     private static final Right WRITE = Right.of(ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE);
     private static final Right DESCRIBE = Right.of(ResourceType.TRANSACTIONAL_ID, AclOperation.DESCRIBE);
     private static final Right TWO_PHASE_COMMIT =
@@ -74,7 +74,7 @@ final class TransactionRows {
         return Step.whole(right, passage -> right.on(name.apply(passage.asked())));
     }
 
-    /// Without a transaction it is for whoever may write somewhere.
+    /// Without a transactional id, IDEMPOTENT_WRITE on the cluster or WRITE on any topic is enough (KIP-679).
     private static Row<InitProducerIdRequestData, ApiMessage> init() {
         return Row.of(
                 ApiKeys.INIT_PRODUCER_ID,
@@ -95,20 +95,20 @@ final class TransactionRows {
                                 : IDEMPOTENT_WRITE.onIt()));
     }
 
-    /// One topic that is not allowed keeps the others out of the transaction, too. Newer versions are for nodes.
+    /// If one topic is denied, none is added to the transaction. Versions from 4 on are sent by brokers only.
     private static Row<AddPartitionsToTxnRequestData, ApiMessage> addPartitions() {
         return Row.of(
                 ApiKeys.ADD_PARTITIONS_TO_TXN,
                 Step.whole(
                         CLUSTER_ACTION,
-                        passage -> passage.version() < FIRST_ADDING_OF_NODES ? null : CLUSTER_ACTION.onIt()),
+                        passage -> passage.version() < FIRST_BROKER_VERSION ? null : CLUSTER_ACTION.onIt()),
                 Step.whole(
                         WRITE,
-                        passage -> passage.version() >= FIRST_ADDING_OF_NODES
+                        passage -> passage.version() >= FIRST_BROKER_VERSION
                                 ? null
                                 : WRITE.on(passage.asked().v3AndBelowTransactionalId())),
                 new Step<>(List.of(new Need(WRITE_TOPIC, Without.PART_REFUSED)), passage -> {
-                    if (passage.version() >= FIRST_ADDING_OF_NODES) return;
+                    if (passage.version() >= FIRST_BROKER_VERSION) return;
                     Map<TopicPartition, Errors> errors = new HashMap<>();
                     boolean allowed = true;
                     for (AddPartitionsToTxnTopic topic : passage.asked().v3AndBelowTopics()) {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
 
-/// OAUTHBEARER (RFC 7628): who shows a token is whom the token names.
+/// OAUTHBEARER (RFC 7628): the client presents a token, and the token names the principal.
 final class BearerLogin implements Mechanism {
     private static final byte SEPARATOR = 1;
     private static final int MAX_SEPARATORS = 64;
@@ -29,7 +29,7 @@ final class BearerLogin implements Mechanism {
         return OAuthBearerLoginModule.OAUTHBEARER_MECHANISM;
     }
 
-    /// Tokens may be long, but have few parts around them.
+    /// A token can be long, but the message around it has few fields.
     @Override
     public boolean isPlausible(byte[] message) {
         int separators = 0;
@@ -58,7 +58,7 @@ final class BearerLogin implements Mechanism {
                         asked.error("invalid_token", null, null);
                     }
                 }
-                case OAuthBearerExtensionsValidatorCallback _ -> {} // None is looked at.
+                case OAuthBearerExtensionsValidatorCallback _ -> {} // SASL extensions are ignored.
                 default -> throw new UnsupportedCallbackException(question);
             }
         }

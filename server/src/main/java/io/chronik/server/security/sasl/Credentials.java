@@ -5,21 +5,21 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
-/// What the cluster knows of its users and delegation tokens, as of now. Any thread; never blocks.
+/// The cluster's current SCRAM credentials and delegation tokens. Thread-safe; never blocks.
 public interface Credentials {
     Optional<ScramCredential> ofUser(ScramMechanism mechanism, String user);
 
-    /// A token that has neither ended nor been taken back, by its id.
+    /// The delegation token with this id, unless it has expired or was revoked.
     Optional<Token> token(String id);
 
-    /// How many iterations the credentials of most users have: those who do not exist have as many.
+    /// The most common iteration count among all users. Decoy credentials use it too.
     int usualIterations(ScramMechanism mechanism);
 
-    /// Something that is the same on all nodes, and that nobody knows who has not logged in.
+    /// A secret that is the same on all nodes and unknown to unauthenticated clients.
     byte[] secret();
 
-    /// @param password what its bearer proves to know: the token's HMAC in Base64
-    /// @param expiresMs wall clock
+    /// @param password the token's HMAC in Base64, which the client uses as its SCRAM password
+    /// @param expiresMs wall-clock time
     record Token(KafkaPrincipal owner, String password, long expiresMs) {
         @Override
         public String toString() {
@@ -27,7 +27,7 @@ public interface Credentials {
         }
     }
 
-    /// Nobody.
+    /// A store without users or tokens.
     Credentials NONE = new Credentials() {
         @Override
         public Optional<ScramCredential> ofUser(ScramMechanism mechanism, String user) {

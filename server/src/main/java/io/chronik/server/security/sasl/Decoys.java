@@ -9,10 +9,10 @@ import javax.crypto.spec.SecretKeySpec;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
-/// Credentials of users who do not exist. They look like others and are the same each time, so that nobody finds out
-/// who exists by asking, this node or another; no password fits them.
+/// Makes up SCRAM credentials for users that do not exist, to prevent user enumeration. They look like real ones,
+/// are the same on every attempt and on every node, and match no password.
 final class Decoys {
-    /// As Kafka's tools make salts: 130 bits, written with digits and small letters.
+    /// Kafka's tools generate salts of 130 bits and write them in base 36.
     private static final int SALT_BITS = 130;
 
     private final Credentials credentials;

@@ -8,15 +8,16 @@ import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 
-/// One login by one mechanism, spoken by Kafka's class. Whatever a message makes that class throw is a refusal.
-/// One thread at a time; may compute for some milliseconds, and wait.
+/// One authentication attempt with one mechanism, carried out by Kafka's `SaslServer` for that mechanism. Any
+/// exception that a message causes there fails the attempt. Used by one thread at a time; a step can take several
+/// milliseconds and can block.
 final class Exchange {
     private static final int MAX_MESSAGES = 8;
     private static final byte[] NOTHING = {};
-    /// What Kafka says to a wrong password.
+    /// Kafka's message for a wrong password.
     static final String WRONG_PROOF = "Invalid client credentials";
     static final String NOT_ASCII = "SCRAM takes names in ASCII only; others can come by PLAIN, behind TLS";
-    /// What Kafka's classes say without quoting the client, and what an operator should read instead.
+    /// Maps those of Kafka's error messages that do not quote client input to the reason that is logged.
     private static final Map<String, String> CAUSES = Map.of(
             WRONG_PROOF,
             "wrong password",
@@ -47,7 +48,7 @@ final class Exchange {
         }
     }
 
-    /// After a refusal there is nothing but refusals.
+    /// Evaluates the client's next message. Once the exchange has ended, every further message is rejected.
     Step next(byte[] message) {
         Step step = over ? refused("the login has failed before") : evaluated(message);
         over |= !(step instanceof Step.Challenge);
@@ -84,7 +85,8 @@ final class Exchange {
         return CAUSES.getOrDefault(message, "malformed message");
     }
 
-    /// What would be sent to a client that asks why, as OAUTHBEARER has it (RFC 7628): it is told at once.
+    /// The error challenge of OAUTHBEARER (RFC 7628). It is sent at once as the error message, without a further
+    /// round trip.
     private static String text(byte @Nullable [] answer) {
         return answer == null ? "Authentication failed" : new String(answer, StandardCharsets.UTF_8);
     }

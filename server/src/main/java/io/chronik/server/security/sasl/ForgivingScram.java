@@ -14,22 +14,22 @@ import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFina
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 import org.jspecify.annotations.Nullable;
 
-/// Kafka's server of SCRAM, which also takes what librdkafka sends before its version 2.6.1: its own nonce once more
-/// before the common one. Kafka 3.9 took it too, Kafka 4 does not. The proof is over what was sent, and the common
-/// nonce is in it, so that it is good for this login alone.
+/// Wraps Kafka's SCRAM server to also accept the final message of librdkafka before 2.6.1, which repeats the client
+/// nonce in front of the combined nonce. Kafka 3.9 accepted that, and Kafka 4 does not. It is safe: the proof
+/// covers the message as sent, which contains the combined nonce, so it is valid for this exchange only.
 ///
-/// Kafka's class finds a name malformed that is not in ASCII, and here the log says so.
+/// It also gives a specific reason for user names that are not ASCII, which Kafka only reports as malformed.
 final class ForgivingScram implements SaslServer {
-    private final SaslServer kafkas;
+    private final SaslServer delegate;
     private final ScramMechanism mechanism;
     private final Supplier<ScramCredential> credential;
     private @Nullable ClientFirstMessage hello;
     private @Nullable ServerFirstMessage answer;
     private boolean proved;
 
-    /// `credential` is what the user must prove to know the password of, once `kafkas` has asked for it.
-    ForgivingScram(SaslServer kafkas, ScramMechanism mechanism, Supplier<ScramCredential> credential) {
-        this.kafkas = kafkas;
+    /// `credential` supplies the user's credential once `delegate` has looked it up.
+    ForgivingScram(SaslServer delegate, ScramMechanism mechanism, Supplier<ScramCredential> credential) {
+        this.delegate = delegate;
         this.mechanism = mechanism;
         this.credential = credential;
     }
@@ -40,7 +40,7 @@ final class ForgivingScram implements SaslServer {
         ServerFirstMessage challenge = answer;
         if (first == null || challenge == null) {
             for (byte each : message) if (each < 0) throw new SaslException(Exchange.NOT_ASCII);
-            byte[] sent = kafkas.evaluateResponse(message);
+            byte[] sent = delegate.evaluateResponse(message);
             hello = new ClientFirstMessage(message);
             answer = new ServerFirstMessage(sent);
             return sent;
@@ -48,7 +48,7 @@ final class ForgivingScram implements SaslServer {
         ClientFinalMessage last = new ClientFinalMessage(message);
         return last.nonce().equals(first.nonce() + challenge.nonce())
                 ? proof(first, challenge, last)
-                : kafkas.evaluateResponse(message);
+                : delegate.evaluateResponse(message);
     }
 
     private byte[] proof(ClientFirstMessage first, ServerFirstMessage challenge, ClientFinalMessage last)
@@ -69,36 +69,36 @@ final class ForgivingScram implements SaslServer {
 
     @Override
     public boolean isComplete() {
-        return proved || kafkas.isComplete();
+        return proved || delegate.isComplete();
     }
 
     @Override
     public String getMechanismName() {
-        return kafkas.getMechanismName();
+        return delegate.getMechanismName();
     }
 
     @Override
     public String getAuthorizationID() {
-        return kafkas.getAuthorizationID();
+        return delegate.getAuthorizationID();
     }
 
     @Override
     public @Nullable Object getNegotiatedProperty(String name) {
-        return kafkas.getNegotiatedProperty(name);
+        return delegate.getNegotiatedProperty(name);
     }
 
     @Override
     public byte[] unwrap(byte[] incoming, int offset, int length) throws SaslException {
-        return kafkas.unwrap(incoming, offset, length);
+        return delegate.unwrap(incoming, offset, length);
     }
 
     @Override
     public byte[] wrap(byte[] outgoing, int offset, int length) throws SaslException {
-        return kafkas.wrap(outgoing, offset, length);
+        return delegate.wrap(outgoing, offset, length);
     }
 
     @Override
     public void dispose() throws SaslException {
-        kafkas.dispose();
+        delegate.dispose();
     }
 }

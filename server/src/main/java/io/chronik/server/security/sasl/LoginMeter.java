@@ -1,9 +1,9 @@
 package io.chronik.server.security.sasl;
 
-/// What logins tell metrics. Any thread: cheap, never throws.
+/// Counts authentication attempts. Called on any thread; must be cheap and must not throw.
 @FunctionalInterface
 public interface LoginMeter {
-    /// A login by `mechanism` on `listener` has come to its end.
+    /// An attempt with `mechanism` on `listener` has succeeded or failed.
     void onLogin(String listener, String mechanism, boolean accepted);
 
     LoginMeter NONE = (_, _, _) -> {};

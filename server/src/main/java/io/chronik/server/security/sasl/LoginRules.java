@@ -4,11 +4,11 @@ import io.chronik.server.config.SaslConfig;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a listener asks of a login.
+/// One listener's SASL settings and mechanisms.
 ///
-/// @param mechanisms by the names that clients write
-/// @param patienceMs for a client to say what it has to say; what is computed here does not count
-/// @param required false: who does not begin with a login may stay without
+/// @param mechanisms by their SASL names
+/// @param timeoutMs how long a client may take to authenticate; extended while the node itself is computing
+/// @param required if false, a client that does not start with a SASL handshake continues unauthenticated
 record LoginRules(SaslConfig config, Map<String, Mechanism> mechanisms, long patienceMs, boolean required) {
     @Nullable
     Mechanism mechanism(String name) {
@@ -19,8 +19,8 @@ record LoginRules(SaslConfig config, Map<String, Mechanism> mechanisms, long pat
         return config.maxSessionMs().getOrDefault(mechanism, 0L);
     }
 
-    /// After how long a refusal is sent that was computed in `tookMs`: the client sees a whole number of delays, so
-    /// that the time does not tell how much was computed.
+    /// How long to delay a failure response that took `tookMs` to compute. The total is a multiple of the
+    /// configured delay, so timing does not reveal how much work was done.
     long refusalDelayMs(long tookMs) {
         long delayMs = config.failureDelayMs();
         return delayMs == 0 ? 0 : delayMs - tookMs % delayMs;

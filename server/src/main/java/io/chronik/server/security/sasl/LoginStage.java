@@ -21,18 +21,18 @@ import org.apache.kafka.common.requests.SaslHandshakeRequest;
 import org.apache.kafka.common.requests.SaslHandshakeResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Stands before the requests of one connection and lets them pass once the client has logged in. On the connection's
-/// event loop, but for what an [Exchange] computes.
+/// The SASL state machine of one connection. It passes requests on only once the client has authenticated. Runs on
+/// the connection's event loop, except for the steps of the [SaslExchange].
 ///
 ///     SaslHandshake ─▶ SaslAuthenticate, as often as the mechanism needs ─▶ requests ─▶ SaslHandshake ...
 ///
-/// After a SaslHandshake v0 the client's messages come without a header, and so do the answers. While one is being
-/// looked at, nothing else is read. Every refusal is answered late, and ends the connection.
+/// After a SaslHandshake v0, both sides send raw SASL tokens without Kafka headers. Nothing is read from the
+/// connection while a message is being evaluated. A failure is reported after a delay, and closes the connection.
 final class LoginStage implements RequestHandler {
-    /// A login under way.
+    /// An authentication in progress.
     private record Attempt(Mechanism mechanism, Exchange exchange, long beganNs) {}
 
-    /// How the client is answered: with a response, or with bare tokens.
+    /// Sends the result of a step, either in a SaslAuthenticate response or as a raw token.
     private interface Answer {
         void accepted(byte[] message, long lifetimeMs);
 
@@ -47,7 +47,8 @@ final class LoginStage implements RequestHandler {
     private @Nullable Attempt attempt;
     private volatile @Nullable Session session;
     private @Nullable CloseEvent deadline;
-    /// An exchange computes, or a refusal waits: the client can do nothing about the time.
+    /// Set while a step is evaluated or a failure is delayed. The timeout does not fire then, because the client is
+    /// waiting for the node.
     private boolean busy;
 
     private volatile boolean closed;
@@ -139,7 +140,7 @@ final class LoginStage implements RequestHandler {
         });
     }
 
-    /// A client that speaks without headers is told nothing but that its connection ends.
+    /// A client that sends raw tokens gets no error message. Its connection is just closed.
     private void onToken(byte[] token) {
         evaluate(token, new Answer() {
             @Override
@@ -167,7 +168,7 @@ final class LoginStage implements RequestHandler {
         });
     }
 
-    /// Whatever happens there is a step, or the client would wait for ever.
+    /// Always returns a step, because the client would otherwise wait forever.
     private static Step next(Exchange exchange, byte[] message) {
         try {
             return exchange.next(message);
@@ -228,7 +229,7 @@ final class LoginStage implements RequestHandler {
         connection.hold(false);
     }
 
-    /// `answer` goes out late, and nothing is read any more.
+    /// Stops reading, runs `answer` after the failure delay, and closes the connection.
     private void refuse(String mechanism, String claimed, String cause, long tookMs, Runnable answer) {
         login.onRefused(connection, mechanism, claimed, cause);
         busy = true;
@@ -265,7 +266,7 @@ final class LoginStage implements RequestHandler {
         login.onClosed(this);
     }
 
-    /// Any thread. Ends the connection of a user who is not there any more.
+    /// Closes the connection if its user or token has been deleted. Thread-safe.
     void endIfGone() {
         Session now = session;
         if (now == null || now.user().stillKnown().getAsBoolean()) return;

@@ -6,9 +6,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/// What all logins of a node share: threads on which they may compute and wait, so that event loops never do, and the
-/// right to compute hashes, which at most half of the processors do at a time. A connection has one message looked at
-/// at a time, so there are no more threads than connections.
+/// Runs authentication steps on virtual threads, so that event loops never hash passwords or block. At most half of
+/// the processors compute hashes at a time. Each connection has at most one step running, so there are never more
+/// threads than connections.
 final class LoginThreads implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("chronik-login-", 1).factory());
@@ -23,7 +23,7 @@ final class LoginThreads implements AutoCloseable {
         }
     }
 
-    /// For what takes a processor for milliseconds.
+    /// Runs CPU-intensive `work` once a hashing permit is free.
     <T> T hash(Supplier<T> work) {
         hashing.acquireUninterruptibly();
         try {
@@ -33,7 +33,7 @@ final class LoginThreads implements AutoCloseable {
         }
     }
 
-    /// Logins that have not ended never do: their connections are closed before this.
+    /// Abandons the steps in progress. Their connections have been closed before.
     @Override
     public void close() {
         threads.shutdownNow();

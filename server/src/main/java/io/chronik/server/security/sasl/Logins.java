@@ -18,7 +18,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
-/// The logins of a node. Any thread.
+/// A node's SASL authentication. It creates a [ListenerAuthenticator] for each listener, and verifies the passwords
+/// of HTTP and console users. Thread-safe.
 public final class Logins implements AutoCloseable {
     private static final int KEY_BYTES = 32;
     private static final long PATIENCE_MS = 10_000;
@@ -30,7 +31,7 @@ public final class Logins implements AutoCloseable {
     private final byte[] passwordKey = new byte[KEY_BYTES];
     private final List<SaslLogin> listeners = new CopyOnWriteArrayList<>();
 
-    /// Of the listeners whose settings name users.
+    /// The verifiers of the listeners whose JAAS configuration defines PLAIN users.
     private final List<Passwords> ofSettings = new CopyOnWriteArrayList<>();
 
     /// `stillCounts` until the user is deleted or gets another password.
@@ -43,14 +44,13 @@ public final class Logins implements AutoCloseable {
         new SecureRandom().nextBytes(passwordKey);
     }
 
-    /// Reads the local files that `config` names, so that a mistake shows at the start. Blocks on the disk.
+    /// Reads the local files that `config` names, so that a mistake fails the node's start. Blocks on the disk.
     public static void checkFiles(SaslConfig config) throws BadKeys {
         Bearer bearer = config.bearer();
         if (bearer != null) new KeyAddress(bearer.keys(), bearer.keysTls()).checkFiles();
     }
 
-    /// For one listener. `required`: nothing else passes before a login; otherwise who does not begin with one may stay
-    /// without.
+    /// Creates the authenticator of one listener. If `required` is false, clients may also stay unauthenticated.
     public SaslLogin of(SaslConfig config, boolean required) {
         Map<String, Mechanism> mechanisms = new LinkedHashMap<>();
         for (String name : config.mechanisms()) mechanisms.put(name, mechanism(name, config));
@@ -102,12 +102,12 @@ public final class Logins implements AutoCloseable {
         return new BearerLogin(new BearerTokens(bearer, keys), System::currentTimeMillis);
     }
 
-    /// Users or tokens may have been deleted: their connections end.
+    /// Closes the connections of users and tokens that have been deleted.
     public void onCredentialsChanged() {
         listeners.forEach(SaslLogin::onCredentialsChanged);
     }
 
-    /// After the connections are closed.
+    /// Call this after the connections have been closed.
     @Override
     public void close() {
         threads.close();

@@ -11,29 +11,32 @@ import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.jspecify.annotations.Nullable;
 
-/// A way to log in that a listener offers.
+/// A SASL mechanism that a listener offers.
 interface Mechanism {
-    /// As clients write it, SCRAM-SHA-256 for one.
+    /// The SASL name, such as SCRAM-SHA-256.
     String name();
 
-    /// For one login.
+    /// Starts an authentication attempt.
     Exchange begin();
 
-    /// Whether Kafka's class may look at `message`. Its patterns need a stack as deep as some texts are long.
+    /// Whether `message` is safe to pass to Kafka's parser, whose regular expressions can overflow the stack on
+    /// long input.
     default boolean isPlausible(byte[] message) {
         return message.length <= MAX_BYTES;
     }
 
-    /// Names and passwords have up to 255 bytes (RFC 4616); others are ten times as long at most.
+    /// User names and passwords have at most 255 bytes (RFC 4616). This limit leaves ample room for the other
+    /// fields.
     int MAX_BYTES = 4_096;
 
-    /// Answers what Kafka's SaslServer asks during one login, and remembers what came of it. One thread at a time.
+    /// Handles the callbacks of Kafka's `SaslServer` during one attempt, and records their outcome. Used by one
+    /// thread at a time.
     abstract class Answers implements AuthenticateCallbackHandler {
-        /// Who the client says to be, once it has.
+        /// The user name that the client claims, once it is known.
         protected String claimed = "";
-        /// Why the login must fail, when that is known better here than by Kafka's class.
+        /// The reason for failure, if a callback knows it more precisely than Kafka's `SaslServer`.
         protected @Nullable String cause;
-        /// Set before Kafka's class can call the login complete.
+        /// Must be set before Kafka's `SaslServer` reports the exchange as complete.
         protected @Nullable KnownUser user;
 
         @Override
@@ -46,7 +49,7 @@ interface Mechanism {
         public final void handle(Callback[] questions) throws IOException, UnsupportedCallbackException {
             try {
                 for (Callback question : questions) answer(question);
-            } catch (RuntimeException | Error failure) { // Kafka's classes make a refusal of it, and say no more.
+            } catch (RuntimeException | Error failure) { // Kafka's SaslServer would swallow the cause.
                 cause = SaslLogin.onFailed(failure);
                 throw failure;
             }
@@ -55,7 +58,7 @@ interface Mechanism {
         protected abstract void answer(Callback question) throws UnsupportedCallbackException;
     }
 
-    /// Kafka's class for the server's side of a mechanism.
+    /// Creates Kafka's `SaslServer` for a mechanism.
     @FunctionalInterface
     interface Server {
         SaslServer with(Answers answers) throws SaslException;

@@ -17,9 +17,9 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
-/// The users and tokens that the metadata has.
+/// Reads users and delegation tokens from the metadata image.
 public final class MetadataCredentials implements Credentials {
-    /// How many iterations are usual, as long as the users are the same.
+    /// The most common iteration counts, cached until `users` changes.
     private record Usual(Object users, Map<ScramMechanism, Integer> iterations) {}
 
     private final Supplier<ClusterImage> image;
@@ -68,7 +68,7 @@ public final class MetadataCredentials implements Credentials {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // A change makes another object.
+    @SuppressWarnings("ReferenceEquality") // The image is immutable, so a change creates a new object.
     public int usualIterations(ScramMechanism mechanism) {
         Object users = security().credentials();
         Usual known = usual;
@@ -91,7 +91,8 @@ public final class MetadataCredentials implements Credentials {
         return most;
     }
 
-    /// The id of a topic is random, and told only to who may see the topic. Groups make that of their offsets early.
+    /// Includes the id of `__consumer_offsets`: it is random, only authorized clients see it, and the topic is
+    /// created early in a cluster's life.
     @Override
     public byte[] secret() {
         String topic = image.get()

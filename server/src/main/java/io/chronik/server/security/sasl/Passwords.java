@@ -17,13 +17,13 @@ import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 
-/// Whether a password is that of a user: of one whom the node's settings name, or of one whose SCRAM credentials the
-/// metadata has. Any thread; computes for some milliseconds, whether the user exists or not.
+/// Verifies a plain password, against the PLAIN users in a listener's settings and the SCRAM credentials in the
+/// metadata. A failed check takes several milliseconds whether or not the user exists. Thread-safe.
 final class Passwords {
     private static final ScramMechanism[] MECHANISMS = {ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512};
     private static final int MAX_REMEMBERED = 1_000;
 
-    /// A password that was right for `credential`: a thousand clients of one user that come back at once cost little.
+    /// Caches a password that matched `credential`, so that a thousand clients of one user can reconnect cheaply.
     @SuppressWarnings("ArrayRecordComponent") // Compared by their digests, in constant time.
     private record Remembered(ScramCredential credential, byte[] digest) {}
 
@@ -34,8 +34,8 @@ final class Passwords {
     private final LoginThreads threads;
     private final Map<String, Remembered> remembered = new ConcurrentHashMap<>();
 
-    /// `fromSettings` has names and passwords, of which only digests are kept; `key` is for these, and made up anew for
-    /// each process.
+    /// `fromSettings` maps user names to passwords. Only their HMACs are kept, computed with `key`, which is random
+    /// for each process.
     Passwords(
             Map<String, String> fromSettings,
             Credentials credentials,
@@ -49,7 +49,7 @@ final class Passwords {
         fromSettings.forEach((user, password) -> this.fromSettings.put(user, digest(password)));
     }
 
-    /// Nobody has an empty password.
+    /// An empty password never matches.
     Optional<KnownUser> check(String user, String password) {
         if (password.isEmpty()) return Optional.empty();
         byte[] digest = digest(password);
@@ -101,7 +101,7 @@ final class Passwords {
         });
     }
 
-    /// For one thread.
+    /// The result is not thread-safe.
     static ScramFormatter formatter(ScramMechanism mechanism) {
         try {
             return new ScramFormatter(mechanism);

@@ -7,7 +7,7 @@ import javax.security.auth.callback.UnsupportedCallbackException;
 import org.apache.kafka.common.security.plain.PlainAuthenticateCallback;
 import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
 
-/// PLAIN (RFC 4616): the client sends its name and password as they are, so it belongs behind TLS.
+/// PLAIN (RFC 4616). The client sends its user name and password in clear text, so use it only over TLS.
 final class PlainLogin implements Mechanism {
     private final Passwords passwords;
 

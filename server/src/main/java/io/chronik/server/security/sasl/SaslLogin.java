@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Logins by SASL on one listener. Any thread.
+/// SASL authentication on one listener. It gives each connection a [ConnectionAuthenticator], and logs and counts
+/// the outcomes. Thread-safe.
 public final class SaslLogin implements Login {
     private static final LogGate REFUSED = new LogGate(LoggerFactory.getLogger(SaslLogin.class), Level.WARN);
     private static final LogGate FAILED = new LogGate(LoggerFactory.getLogger(SaslLogin.class), Level.ERROR);
@@ -30,7 +31,7 @@ public final class SaslLogin implements Login {
         return new LoginStage(connection, requests, rules, this);
     }
 
-    /// Users or tokens may have been deleted: their connections end.
+    /// Closes the connections of users and tokens that have been deleted.
     public void onCredentialsChanged() {
         loggedIn.forEach(LoginStage::endIfGone);
     }
@@ -39,7 +40,7 @@ public final class SaslLogin implements Login {
         threads.start(step);
     }
 
-    /// Looked at once more, because the user may have been deleted since the credentials were read.
+    /// Checks the user again, because it may have been deleted since its credentials were read.
     void onAccepted(LoginStage stage, IdentifiedConnection connection, String mechanism) {
         meter.onLogin(connection.client().listener(), mechanism, true);
         loggedIn.add(stage);
@@ -50,26 +51,25 @@ public final class SaslLogin implements Login {
         loggedIn.remove(stage);
     }
 
-    /// `claimed` is what the client says, and may be anything.
+    /// `claimed` is untrusted input from the client.
     void onRefused(IdentifiedConnection connection, String mechanism, String claimed, String cause) {
         String known = rules.mechanisms().containsKey(mechanism) ? mechanism : "other";
         meter.onLogin(connection.client().listener(), known, false);
         log(connection, mechanism, claimed, cause, "login refused");
     }
 
-    /// A mistake of ours. Returns the cause of the refusal that it leads to.
+    /// Logs an internal error, and returns the reason to give for the failed authentication.
     static String onFailed(Throwable failure) {
         FAILED.line().setCause(failure).log("a login could not be looked at");
         return "this node has failed to look at it";
     }
 
-    /// What was accepted before no longer counts.
+    /// An authenticated session has expired, or its user has been deleted.
     void onEnded(IdentifiedConnection connection, Session session, String cause) {
         String user = session.user().principal().getName();
         log(connection, session.mechanism(), user, cause, "login ended, connection closed");
     }
 
-    /// One line for an operator.
     private static void log(
             IdentifiedConnection connection, String mechanism, String user, String cause, String message) {
         var line = REFUSED.line()

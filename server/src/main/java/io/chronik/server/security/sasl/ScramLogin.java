@@ -16,8 +16,9 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslServer;
 import org.apache.kafka.common.security.token.delegation.internals.DelegationTokenCredentialCallback;
 
-/// SCRAM (RFC 5802) for users, and for delegation tokens, whose id is the user name and whose HMAC is the password
-/// (KIP-48). Who does not exist gets a [decoy][Decoys], and fails where a wrong password does.
+/// SCRAM (RFC 5802) for users and for delegation tokens. A token's id is its user name, and its HMAC is its
+/// password (KIP-48). An unknown user gets a [decoy][DecoyCredentials], and fails at the same step as a wrong
+/// password.
 final class ScramLogin implements Mechanism {
     private static final byte[] NOTHING = {};
     private static final ScramCredential NOBODY = new ScramCredential(NOTHING, NOTHING, NOTHING, 0);
@@ -44,8 +45,8 @@ final class ScramLogin implements Mechanism {
         OfUser user = new OfUser();
         return new Exchange(this, user, answers -> {
             try {
-                SaslServer kafkas = new ScramSaslServer(mechanism, Map.of(), answers);
-                return new ForgivingScram(kafkas, mechanism, () -> user.credential);
+                SaslServer server = new ScramSaslServer(mechanism, Map.of(), answers);
+                return new ForgivingScram(server, mechanism, () -> user.credential);
             } catch (NoSuchAlgorithmException e) {
                 throw new IllegalStateException("every JDK has " + mechanism.hashAlgorithm(), e);
             }
@@ -53,7 +54,7 @@ final class ScramLogin implements Mechanism {
     }
 
     private final class OfUser extends Answers {
-        /// What the client must prove to know the password of.
+        /// The credential that the client's proof is checked against.
         private ScramCredential credential = NOBODY;
 
         @Override
@@ -79,7 +80,7 @@ final class ScramLogin implements Mechanism {
             return decoys.of(mechanism, name);
         }
 
-        /// The salt is another one each time, for tokens that exist and others.
+        /// Uses a fresh salt on each attempt, whether or not the token exists.
         private void answerToken(DelegationTokenCredentialCallback asked) {
             String id = claimed;
             Optional<Token> token = credentials.token(id);

@@ -1,9 +1,9 @@
 package io.chronik.server.security.sasl;
 
-/// A login that counts.
+/// The session of an authenticated connection.
 ///
-/// @param expiresNs by the monotonic clock; only when `expires`
-/// @param renewedNs when the client began to renew it; only when `renewed`
+/// @param expiresNs monotonic time; valid only if `expires`
+/// @param renewedNs when the client started to re-authenticate; valid only if `renewed`
 record Session(String mechanism, KnownUser user, boolean expires, long expiresNs, boolean renewed, long renewedNs) {
     private static final long MIN_BETWEEN_LOGINS_NS = 1_000_000_000L;
 
@@ -11,8 +11,8 @@ record Session(String mechanism, KnownUser user, boolean expires, long expiresNs
         return expires && nowNs - expiresNs >= 0;
     }
 
-    /// Whether another login may begin on the connection: only who must log in again may, and not all the time, as in
-    /// Kafka.
+    /// Whether the client may re-authenticate now. As in Kafka, only a session that expires can, and at most once a
+    /// second.
     boolean mayLogInAgain(long nowNs) {
         return expires && (!renewed || nowNs - renewedNs >= MIN_BETWEEN_LOGINS_NS);
     }

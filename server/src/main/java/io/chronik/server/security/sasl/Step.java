@@ -1,17 +1,17 @@
 package io.chronik.server.security.sasl;
 
-/// What a message of the client has led to.
-@SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
+/// The outcome of evaluating one SASL message.
+@SuppressWarnings("ArrayRecordComponent") // Steps are never compared.
 sealed interface Step {
-    /// The login goes on with the client's answer to `message`.
+    /// The exchange continues: the client must respond to `message`.
     record Challenge(byte[] message) implements Step {}
 
     record Accepted(KnownUser user, byte[] message) implements Step {}
 
-    /// It is over.
+    /// Authentication has failed.
     ///
-    /// @param claimed who the client said to be, as far as it got; for the log
-    /// @param cause for the log: holds no secret, and nothing that the client chose
-    /// @param told for the client: says nothing about which users exist
+    /// @param claimed the user name that the client gave, if it got that far; for the log
+    /// @param cause for the log; contains no secret and no client input
+    /// @param clientMessage for the client; does not reveal which users exist
     record Refused(String claimed, String cause, String told) implements Step {}
 }

@@ -1,6 +1,7 @@
 package io.chronik.server.security.tls;
 
-/// Keys or certificates that can not be used. The message is one line for the operator, and has no secret in it.
+/// Keys, certificates or TLS settings that cannot be used. The message is one line for the operator, and contains
+/// no secret.
 public final class BadKeys extends Exception {
     private static final long serialVersionUID = 1L;
 

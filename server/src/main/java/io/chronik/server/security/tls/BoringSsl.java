@@ -44,7 +44,7 @@ final class BoringSsl {
         return Optional.empty();
     }
 
-    /// Those of the policy that it supports.
+    /// The policy's cipher suites that BoringSSL supports.
     static List<String> suites(CipherPolicy policy) {
         return policy.suites().stream()
                 .filter(suite -> TLS_13_SUITES.contains(suite) || OpenSsl.isCipherSuiteAvailable(suite))

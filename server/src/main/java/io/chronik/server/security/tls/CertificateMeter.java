@@ -2,12 +2,13 @@ package io.chronik.server.security.tls;
 
 import java.time.Instant;
 
-/// Hears of the certificates that a node shows. Any thread.
+/// Records when the certificates that a node presents expire. Called on any thread.
 @FunctionalInterface
 public interface CertificateMeter {
-    /// Tells nobody.
+    /// Records nothing.
     CertificateMeter NONE = (_, _) -> {};
 
-    /// `shownBy`: a listener, or `node` for what the cluster's settings brought. It replaces the one from before.
+    /// `shownBy` is a listener's name, or `node` for the certificate from the cluster's settings. Replaces the
+    /// previous value for that name.
     void onCertificate(String shownBy, Instant ends);
 }

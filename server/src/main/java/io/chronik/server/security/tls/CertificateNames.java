@@ -8,8 +8,8 @@ import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 
-/// Who a client is by its certificate, as `ssl.principal.mapping.rules` say: with Kafka's own classes, so that a name
-/// is the same here and there. Without a certificate it is anonymous.
+/// Maps a client certificate to a principal by `ssl.principal.mapping.rules`. It uses Kafka's own classes, so the
+/// names are the same as in Kafka. A client without a certificate is anonymous.
 final class CertificateNames {
     private final DefaultKafkaPrincipalBuilder builder;
 

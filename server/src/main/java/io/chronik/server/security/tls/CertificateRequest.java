@@ -17,12 +17,12 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/// What a node asks an authority to sign (PKCS10): its key, its name as [NodeName], and the hosts by which clients
-/// reach it. The only class that needs Bouncy Castle, so a node that is never asked for this does not load it.
+/// Builds a node's certificate signing request (PKCS #10) from its key, its [NodeUri] and its host names. Bouncy
+/// Castle is loaded only when a request is built.
 final class CertificateRequest {
     private CertificateRequest() {}
 
-    /// As PEM text. `hosts` are names and addresses.
+    /// Returns PEM text. `hosts` are DNS names and IP addresses.
     static String of(KeyPair keys, NodeName name, Collection<String> hosts) throws IOException {
         List<GeneralName> names = new ArrayList<>();
         names.add(new GeneralName(GeneralName.uniformResourceIdentifier, name.toString()));

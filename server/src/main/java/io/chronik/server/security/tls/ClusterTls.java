@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// TLS as the cluster's settings say it, on ports that are open already: `chronik.security`, this node's
-/// `chronik.tls.certificate`, and `chronik.tls.authorities`.
+/// TLS that the cluster's dynamic settings enable on ports that are already open: `chronik.security`,
+/// `chronik.tls.authorities` and this node's `chronik.tls.certificate`.
 ///
-/// What was good is kept beside the node's key, because a node needs it before it has the cluster's settings: to reach
-/// the others, which may take nothing else.
+/// The last valid values are stored next to the node's key. A restarting node needs them before it has any
+/// metadata, because the other nodes may accept only TLS.
 ///
-///     <dataDir>/tls/node.key          made here, when a request for a certificate is first asked for
-///     <dataDir>/tls/certificate.pem   the node's, and those above it
-///     <dataDir>/tls/authorities.pem
+///     <dataDir>/tls/node.key          generated when the first certificate signing request is needed
+///     <dataDir>/tls/certificate.pem   the node's certificate chain
+///     <dataDir>/tls/authorities.pem   the trusted CAs
 ///     <dataDir>/tls/security          off, optional or required
 public final class ClusterTls {
     public static final String DIRECTORY = "tls";
@@ -41,7 +41,7 @@ public final class ClusterTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterTls.class);
 
-    /// The three settings; empty texts where there are none.
+    /// The three settings. One that is not set is an empty string.
     private record Settings(String security, String certificate, String authorities) {
         static final Settings NONE = new Settings(SecurityMode.OFF, "", "");
 
@@ -64,26 +64,27 @@ public final class ClusterTls {
     private final int nodeId;
     private final NodesTls nodes;
     private final List<WatchedKeys.User> others = new ArrayList<>();
-    /// What was applied, or found to be bad.
+    /// The settings that were last applied or found invalid.
     private Settings seen = Settings.NONE;
     private volatile String security = SecurityMode.OFF;
     private volatile boolean hasKeys;
 
-    /// `nodes` is told as well; it is not where the node's own files say how nodes talk.
+    /// `nodes` receives the keys too. If the internal listener has its own key files, pass an instance that it does
+    /// not use.
     public ClusterTls(Path dataDir, int nodeId, NodesTls nodes) {
         this.directory = dataDir.resolve(DIRECTORY);
         this.nodeId = nodeId;
         this.nodes = nodes;
     }
 
-    /// `other` gets this node's keys too. Before [#restore].
+    /// Also gives this node's keys to `other`. Call it before [#restore].
     public synchronized void alsoFor(WatchedKeys.User other) {
         others.add(other);
     }
 
-    /// Takes what was kept, before the cluster's settings are known. Blocks on the disk.
+    /// Loads the stored certificate, before the cluster's settings are known. Blocks on the disk.
     ///
-    /// @throws BadKeys when the node's `ssl.*` settings do not work with its certificate
+    /// @throws InvalidKeysException if the node's `ssl.*` settings do not work with its certificate
     public synchronized void restore() throws BadKeys {
         if (!Files.exists(file(CERTIFICATE))) return;
         Settings kept;
@@ -103,8 +104,8 @@ public final class ClusterTls {
         security = kept.security;
     }
 
-    /// Applies what the settings say now, if it is new. True: clients must use TLS from now on. Blocks on the disk.
-    /// `newest` is asked when it is this call's turn, so that none brings back what another has replaced.
+    /// Applies the settings if they have changed, and returns whether TLS has just become required. `newest` is
+    /// read under the lock, so that a late call cannot restore older settings. Blocks on the disk.
     public synchronized boolean apply(Supplier<ClusterImage> newest) {
         Settings now = Settings.of(newest.get(), nodeId);
         if (now.equals(seen)) return false;
@@ -143,7 +144,7 @@ public final class ClusterTls {
         hasKeys = true;
     }
 
-    /// `security` last: without it the others do not count.
+    /// Writes the certificate last, because [#restore] ignores the other files without it.
     private void keep(Settings settings) throws IOException {
         OwnKey.write(file(AUTHORITIES), settings.authorities);
         OwnKey.write(file(SECURITY), settings.security);
@@ -158,7 +159,7 @@ public final class ClusterTls {
         return Files.readString(file(name), StandardCharsets.US_ASCII);
     }
 
-    /// For a listener of clients that has no TLS of its own. Before [#restore].
+    /// The TLS of a client listener that has no keys of its own. Call it before [#restore].
     public synchronized Encryption ofListener(NodeSettings settings, String listener) {
         OfListener tls = new OfListener(
                 settings.ofListener(listener), TlsOptions.ofCluster(settings, listener, ClientAuth.OPTIONAL));
@@ -167,18 +168,17 @@ public final class ClusterTls {
         return tls;
     }
 
-    /// Whether somebody has begun to secure the cluster.
+    /// Whether the cluster has a CA, which is the first step of securing it.
     public static boolean hasAuthority(ClusterImage image) {
         return !Settings.of(image, -1).authorities.isBlank();
     }
 
-    /// Whether clients are offered TLS, and so a login.
+    /// Whether clients are offered TLS, and with it SASL authentication.
     public boolean isOn() {
         return !security.equals(SecurityMode.OFF);
     }
 
-    /// What clients may speak where a listener has no TLS of its own: without a certificate nobody could come
-    /// in by it.
+    /// The mode of the listeners that have no keys of their own. Optional TLS is not offered without a certificate.
     Encryption.Mode modeOfClients() {
         return switch (security) {
             case SecurityMode.REQUIRED -> Encryption.Mode.REQUIRED;
@@ -191,7 +191,7 @@ public final class ClusterTls {
         private final NodeSettings settings;
         private final TlsOptions options;
         private volatile @Nullable SslContext context;
-        /// Made for the first who needs it: most nodes never speak TLS.
+        /// Created on first use, because most nodes never use TLS.
         private volatile @Nullable CertificateNames names;
 
         OfListener(NodeSettings settings, TlsOptions options) {

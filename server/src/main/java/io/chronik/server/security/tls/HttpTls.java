@@ -11,7 +11,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
-/// TLS of the HTTP port. New keys count for connections that begin from then on.
+/// The TLS of the HTTP port. New keys apply to new connections.
 public final class HttpTls implements Encryption, WatchedKeys.User {
     /// The listener's name in settings: `listener.name.http.ssl.client.auth`.
     public static final String LISTENER = "HTTP";
@@ -25,12 +25,13 @@ public final class HttpTls implements Encryption, WatchedKeys.User {
         this.mode = mode;
     }
 
-    /// Where the listener's address begins with `https://`. `settings` are all of the node's.
+    /// For a listener whose address starts with `https://`. `settings` are all of the node's settings.
     public static HttpTls always(NodeSettings settings) {
         return new HttpTls(TlsOptions.of(settings, LISTENER, SecurityProtocol.SSL), () -> Mode.REQUIRED);
     }
 
-    /// As the cluster's settings say it. By default clients are not asked for a certificate: they use passwords.
+    /// Follows the cluster's settings. By default, clients are not asked for a certificate, because they use
+    /// passwords.
     public static HttpTls following(ClusterTls cluster, NodeSettings settings) {
         return new HttpTls(TlsOptions.ofCluster(settings, LISTENER, ClientAuth.NONE), cluster::modeOfClients);
     }
@@ -52,7 +53,7 @@ public final class HttpTls implements Encryption, WatchedKeys.User {
         return now;
     }
 
-    /// Certificates only let in: a name comes with its password.
+    /// A client certificate only admits the connection. The principal comes from a user name and password.
     @Override
     public KafkaPrincipal principal(SSLSession session, InetAddress peer, String listener) {
         return KafkaPrincipal.ANONYMOUS;

@@ -34,12 +34,12 @@ final class KeyFiles {
 
     private final Map<String, String> settings;
 
-    /// `settings` are those that were set, without a listener's prefix.
+    /// `settings` are the explicitly set values, without a listener prefix.
     KeyFiles(Map<String, String> settings) {
         this.settings = settings;
     }
 
-    /// What all files have now, by the setting that names them: equal as long as nothing was changed.
+    /// The current content of the files, by the setting that names each.
     record Content(Map<String, byte[]> files) {
         boolean same(Content other) {
             return files.keySet().equals(other.files.keySet())

@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks at files of keys again and again, for as long as the node runs. They are read, not asked for their times: a
-/// secret that Kubernetes mounts is a link whose target changes.
+/// Polls key files for changes while the node runs. It compares contents, not modification times, because
+/// Kubernetes updates a mounted secret by changing the target of a symbolic link.
 public final class KeyWatch {
     private static final Logger LOG = LoggerFactory.getLogger(KeyWatch.class);
     private static final long PAUSE_MS = 2_000;
@@ -23,8 +23,8 @@ public final class KeyWatch {
         this.workers = workers;
     }
 
-    /// `user` gets the keys that `settings`, all of the node's, name for `listener`: now, and whenever they change.
-    /// Blocks on the disk.
+    /// Gives `user` the keys that the node's `settings` name for `listener`, now and whenever they change. Blocks
+    /// on the disk.
     public void watch(NodeSettings settings, String listener, WatchedKeys.User user) throws BadKeys {
         watch(new WatchedKeys(settings, listener, user, meter));
     }

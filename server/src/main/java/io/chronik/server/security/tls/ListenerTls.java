@@ -9,8 +9,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
-/// The TLS of a listener for clients that speaks nothing else (SSL, SASL_SSL). New keys count for connections that
-/// begin from then on; those that are open go on.
+/// The TLS of a client listener with the protocol SSL or SASL_SSL. New keys apply to new connections; open
+/// connections are not affected.
 public final class ListenerTls implements Encryption, WatchedKeys.User {
     private final TlsOptions options;
     private final @Nullable CertificateNames names;
@@ -19,7 +19,7 @@ public final class ListenerTls implements Encryption, WatchedKeys.User {
     /// `settings` are all of the node's.
     public ListenerTls(NodeSettings settings, String listener, SecurityProtocol protocol) {
         this.options = TlsOptions.of(settings, listener, protocol);
-        // With SASL a login says who it is.
+        // With SASL_SSL, the principal comes from SASL.
         this.names = protocol == SecurityProtocol.SSL ? new CertificateNames(settings.ofListener(listener)) : null;
     }
 

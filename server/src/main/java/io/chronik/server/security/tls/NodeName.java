@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a node is called in its certificate, as one of the other names (a URI): `chronik://CLUSTER_ID/node/NODE_ID`.
+/// Identifies a node in its certificate, as a URI among the subject alternative names:
+/// `chronik://CLUSTER_ID/node/NODE_ID`.
 record NodeName(String clusterId, int nodeId) {
     private static final int URI_NAME = 6;
     private static final Pattern FORM = Pattern.compile("chronik://([^/]{1,100})/node/([0-9]{1,9})");

@@ -5,8 +5,8 @@ import java.security.cert.X509Certificate;
 import java.util.function.Consumer;
 import javax.net.ssl.X509TrustManager;
 
-/// Believes a server whom the `authorities` have signed and `isNode` does not throw about: for clients that cannot
-/// look at a session after its handshake.
+/// Trusts a server whose certificate is signed by one of the `authorities` and passes `isNode`, which throws
+/// otherwise. It is for clients that cannot inspect the session after the handshake.
 record NodeTrust(X509TrustManager authorities, Consumer<X509Certificate> isNode) implements X509TrustManager {
     static NodeTrust of(KeyMaterial keys, Consumer<X509Certificate> isNode) throws BadKeys {
         return new NodeTrust(

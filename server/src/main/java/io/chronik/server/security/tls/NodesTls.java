@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// TLS between nodes, on both sides: each shows its certificate. One that names a node names its cluster too, and
-/// then a node takes only those of its own; without such names whoever the authorities have signed is a node.
+/// Mutual TLS between nodes, for incoming and outgoing connections. If this node's certificate has a [NodeUri],
+/// peers must have one of the same cluster. Otherwise, every certificate from a trusted CA is accepted as a node's.
 public final class NodesTls implements Encryption, OutgoingTls {
     private static final Logger LOG = LoggerFactory.getLogger(NodesTls.class);
 
@@ -42,7 +42,7 @@ public final class NodesTls implements Encryption, OutgoingTls {
         this.options = TlsOptions.ofNodes(settings, listener);
     }
 
-    /// From now on. `preferred`: where both ways may be taken, this one is tried first.
+    /// Applies to new connections. `preferred`: if both TLS and plaintext are allowed, try TLS first.
     public void use(KeyMaterial keys, Mode mode, boolean preferred) throws BadKeys {
         if (keys.authorities().isEmpty())
             throw new BadKeys(
@@ -91,7 +91,7 @@ public final class NodesTls implements Encryption, OutgoingTls {
         return known().out;
     }
 
-    /// For a client of Kafka's: the JDK's engine, whose handshake fails unless the other side is a node.
+    /// A JDK engine for a Kafka client. Its handshake fails unless the server is a node of this cluster.
     public SSLEngine checkingEngine() {
         KeyMaterial keys = known().keys;
         try {

@@ -15,7 +15,8 @@ import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.Set;
 
-/// The keys that a node makes for itself, in a file that only its user reads. The private one never leaves the machine.
+/// The key pair that a node generates for itself. Only the node's user can read the file, and the private key never
+/// leaves the machine.
 final class OwnKey {
     private OwnKey() {}
 
@@ -28,7 +29,7 @@ final class OwnKey {
         }
     }
 
-    /// Makes a new pair and writes it to `file`.
+    /// Generates a key pair and writes it to `file`.
     static KeyPair make(Path file) throws IOException {
         KeyPair pair;
         try {
@@ -45,7 +46,7 @@ final class OwnKey {
         return pair;
     }
 
-    /// For this user's eyes only, from the first byte; whole or not at all.
+    /// Replaces `file` atomically. The content is never readable by other users, not even while it is written.
     static void write(Path file, String text) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         if (directory != null && !Files.isDirectory(directory))

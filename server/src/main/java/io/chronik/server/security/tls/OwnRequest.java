@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node's request for a certificate, as a setting shows it. Made, and the node's key with
-/// it, when somebody first asks for it by name. Blocks on the disk.
+/// This node's certificate signing request, which DescribeConfigs returns as a read-only setting. The request and
+/// the node's key are generated on first demand. Blocks on the disk.
 public final class OwnRequest {
     public static final String SETTING = "chronik.tls.request";
 
@@ -27,14 +27,14 @@ public final class OwnRequest {
     private final Supplier<Collection<String>> hosts;
     private @Nullable String made;
 
-    /// `hosts`: by which clients and nodes reach it.
+    /// `hosts` are the names and addresses at which clients and other nodes reach this node.
     public OwnRequest(Path dataDir, String clusterId, int nodeId, Supplier<Collection<String>> hosts) {
         this.keyFile = dataDir.resolve(ClusterTls.DIRECTORY).resolve(ClusterTls.KEY);
         this.name = new NodeName(clusterId, nodeId);
         this.hosts = hosts;
     }
 
-    /// As PEM text. Unless it is `wanted`, only what was made before.
+    /// Returns the request as PEM text. A missing one is generated only if it is `wanted`.
     public synchronized Optional<String> text(boolean wanted) {
         if (made == null && wanted) {
             try {
@@ -52,7 +52,7 @@ public final class OwnRequest {
         return Optional.ofNullable(made);
     }
 
-    /// SHA-256 of the public key as certificates have it.
+    /// The SHA-256 of the public key in its X.509 encoding.
     private static String fingerprint(KeyPair keys) {
         try {
             byte[] digest =

@@ -9,12 +9,12 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The keys that one listener's settings name, and whoever uses them: told again when the files have new ones that are
-/// good. Otherwise those from before stay, and the log says why, once.
+/// Loads the keys that one listener's settings name, and reloads them when the files change. If the new files are
+/// invalid, the previous keys stay in use and the reason is logged once.
 public final class WatchedKeys {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedKeys.class);
 
-    /// Makes connections with keys; may find that they can not be used.
+    /// Receives new keys, and throws if it cannot use them.
     @FunctionalInterface
     public interface User {
         void use(KeyMaterial keys) throws BadKeys;
@@ -24,7 +24,7 @@ public final class WatchedKeys {
     private final KeyFiles files;
     private final User user;
     private final CertificateMeter meter;
-    /// What was looked at last, good or not.
+    /// The content that was read last, whether or not it was valid.
     private KeyFiles.Content seen;
     private String lastProblem = "";
 
@@ -47,7 +47,7 @@ public final class WatchedKeys {
         files.secrets().forEach(WatchedKeys::warnIfOthersRead);
     }
 
-    /// Takes what the files have now, if it is new and good. Blocks on the disk; one caller at a time.
+    /// Reloads the keys if the files have changed and are valid. Blocks on the disk; one caller at a time.
     public void refresh() {
         try {
             KeyFiles.Content now = files.read();
