@@ -7,30 +7,31 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Rules are for clients' listeners: what comes to the internal one is taken for a node's. So it is said, once, when
-/// rules count and nodes do not prove yet who they are.
+/// Warns once if authorization is enabled while the internal listener accepts connections without a node
+/// certificate. ACLs apply only to client listeners, and every connection to the internal listener is trusted as a
+/// node.
 final class OpenInternalListener implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(OpenInternalListener.class);
 
     private final HostPort address;
-    private final BooleanSupplier rulesCount;
-    private final BooleanSupplier nodesAreProven;
-    private boolean said;
+    private final BooleanSupplier authorizationEnabled;
+    private final BooleanSupplier requiresNodeCertificate;
+    private boolean warned;
 
-    /// `nodesAreProven`: the internal listener takes nothing without a node's certificate.
-    OpenInternalListener(HostPort address, BooleanSupplier rulesCount, BooleanSupplier nodesAreProven) {
+    /// `requiresNodeCertificate` tells whether the internal listener rejects connections without one.
+    OpenInternalListener(HostPort address, BooleanSupplier authorizationEnabled, BooleanSupplier requiresNodeCertificate) {
         this.address = address;
-        this.rulesCount = rulesCount;
-        this.nodesAreProven = nodesAreProven;
+        this.authorizationEnabled = authorizationEnabled;
+        this.requiresNodeCertificate = requiresNodeCertificate;
     }
 
     @Override
     public void onImage(ImageDelta delta) {
-        if (said || !rulesCount.getAsBoolean() || nodesAreProven.getAsBoolean()) return;
-        said = true;
+        if (warned || !authorizationEnabled.getAsBoolean() || requiresNodeCertificate.getAsBoolean()) return;
+        warned = true;
         LOG.atWarn()
                 .addKeyValue("address", address)
-                .log("rules (ACLs) do not bind who reaches the internal listener: keep others from its port, or let"
-                        + " nodes prove who they are with `chronik security init`");
+                .log("ACLs do not apply on the internal listener, and it does not authenticate nodes; restrict"
+                        + " access to its port, or enable mutual TLS with `chronik security init`");
     }
 }

@@ -97,7 +97,7 @@ class SaslTest {
                 .isInstanceOf(SaslAuthenticationException.class)
                 .hasMessageContaining("invalid_token");
         assertThat(Files.readString(node.process().logFile()))
-                .contains("login refused")
+                .contains("authentication failed")
                 .doesNotContain("wrong-secret")
                 .doesNotContain("admin-secret");
     }

@@ -17,8 +17,8 @@ import org.apache.kafka.common.requests.DescribeDelegationTokenRequest;
 import org.apache.kafka.common.requests.DescribeDelegationTokenResponse;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// DescribeDelegationToken: the tokens of the owners asked for, with their passwords. Who may see which is not
-/// decided here.
+/// DescribeDelegationToken: returns the tokens of the requested owners with their HMACs. [SecurityAuthorization]
+/// then removes those that the client may not see.
 final class DescribeTokensHandler implements ApiHandler {
     private static final short VERSION_WITH_REQUESTER = 3;
 
@@ -38,10 +38,10 @@ final class DescribeTokensHandler implements ApiHandler {
         } else if (key.isEmpty()) {
             response.setErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED.code());
         } else {
-            var asked = ((DescribeDelegationTokenRequest) request.body()).data();
+            var filter = ((DescribeDelegationTokenRequest) request.body()).data();
             for (DelegationToken token :
                     new TreeMap<>(metadata.image().security().tokens()).values()) {
-                if (isWanted(token, asked)) {
+                if (isWanted(token, filter)) {
                     response.tokens()
                             .add(described(token, key.get(), request.header().apiVersion()));
                 }
@@ -50,10 +50,10 @@ final class DescribeTokensHandler implements ApiHandler {
         request.reply(new DescribeDelegationTokenResponse(response));
     }
 
-    /// Without a list of owners all are.
-    private static boolean isWanted(DelegationToken token, DescribeDelegationTokenRequestData asked) {
-        return asked.owners() == null
-                || asked.owners().stream()
+    /// A request without owners matches all tokens.
+    private static boolean isWanted(DelegationToken token, DescribeDelegationTokenRequestData filter) {
+        return filter.owners() == null
+                || filter.owners().stream()
                         .anyMatch(owner ->
                                 token.concerns(new KafkaPrincipal(owner.principalType(), owner.principalName())));
     }

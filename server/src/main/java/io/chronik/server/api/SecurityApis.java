@@ -19,7 +19,8 @@ import org.apache.kafka.common.requests.DescribeClientQuotasResponse;
 import org.apache.kafka.common.requests.DescribeUserScramCredentialsRequest;
 import org.apache.kafka.common.requests.DescribeUserScramCredentialsResponse;
 
-/// What clients ask about users, rules, quotas and tokens: told from this node's image. `settings`: this node's own.
+/// The handlers for ACLs, users, quotas and delegation tokens. Describe requests are served from this node's
+/// metadata image. `settings` are this node's static settings.
 public record SecurityApis(MetadataService metadata, NodeSettings settings) {
 
     public Map<ApiKeys, ApiHandler> handlers() {
@@ -34,46 +35,46 @@ public record SecurityApis(MetadataService metadata, NodeSettings settings) {
                 new DescribeTokensHandler(metadata, settings.set()));
     }
 
-    /// `handlers` of what the controller decides, with what this node looks at first.
+    /// Adds this node's own checks in front of the `handlers` that forward to the controller.
     public Map<ApiKeys, ApiHandler> guarded(Map<ApiKeys, ApiHandler> handlers) {
         Map<ApiKeys, ApiHandler> guarded = TokenRequests.before(handlers);
-        guarded.computeIfPresent(ApiKeys.CREATE_ACLS, (_, handler) -> whereRulesCount(handler));
-        guarded.computeIfPresent(ApiKeys.DELETE_ACLS, (_, handler) -> whereRulesCount(handler));
+        guarded.computeIfPresent(ApiKeys.CREATE_ACLS, (_, handler) -> requiringAuthorizer(handler));
+        guarded.computeIfPresent(ApiKeys.DELETE_ACLS, (_, handler) -> requiringAuthorizer(handler));
         return guarded;
     }
 
-    private ApiHandler whereRulesCount(ApiHandler handler) {
+    private ApiHandler requiringAuthorizer(ApiHandler handler) {
         return request -> {
-            if (!rulesCount()) throw new SecurityDisabledException("No Authorizer is configured.");
+            if (!hasAuthorizer()) throw new SecurityDisabledException("No Authorizer is configured.");
             handler.handle(request);
         };
     }
 
-    /// Rules can be made as soon as security is on, before the first user for whom they count.
-    private boolean rulesCount() {
+    /// ACLs can be managed as soon as security is on, even before the first user enables authorization.
+    private boolean hasAuthorizer() {
         return !settings.text("authorizer.class.name").orElse("").isBlank()
                 || !SecurityMode.of(metadata.image().configOf(ClusterImage.ALL_NODES))
                         .equals(SecurityMode.OFF);
     }
 
     private void describeAcls(ClientRequest request) {
-        if (!rulesCount()) throw new SecurityDisabledException("No Authorizer is configured on the broker");
-        DescribeAclsRequest asked = (DescribeAclsRequest) request.body();
-        var acls = AclChanges.matching(metadata.image().security().acls(), asked.filter());
+        if (!hasAuthorizer()) throw new SecurityDisabledException("No Authorizer is configured on the broker");
+        DescribeAclsRequest body = (DescribeAclsRequest) request.body();
+        var acls = AclChanges.matching(metadata.image().security().acls(), body.filter());
         request.reply(new DescribeAclsResponse(
                 new DescribeAclsResponseData().setResources(DescribeAclsResponse.aclsResources(acls)),
                 request.header().apiVersion()));
     }
 
     private void describeUsers(ClientRequest request) {
-        var asked = ((DescribeUserScramCredentialsRequest) request.body()).data();
+        var body = ((DescribeUserScramCredentialsRequest) request.body()).data();
         request.reply(new DescribeUserScramCredentialsResponse(
-                ScramUsers.describe(asked, metadata.image().security())));
+                ScramUsers.describe(body, metadata.image().security())));
     }
 
     private void describeQuotas(ClientRequest request) {
-        var asked = ((DescribeClientQuotasRequest) request.body()).data();
+        var body = ((DescribeClientQuotasRequest) request.body()).data();
         request.reply(new DescribeClientQuotasResponse(
-                QuotaEntities.describe(asked, metadata.image().security())));
+                QuotaEntities.describe(body, metadata.image().security())));
     }
 }

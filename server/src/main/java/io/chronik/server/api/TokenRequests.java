@@ -17,8 +17,8 @@ import org.apache.kafka.common.requests.RenewDelegationTokenResponse;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// Who may ask for delegation tokens at all: somebody who is known, on an encrypted or at least authenticated
-/// connection, and not by a token. Others are refused before the controller is asked.
+/// Rejects delegation token requests before they reach the controller, unless the client has authenticated with
+/// SASL or a certificate. A client that authenticated with a token is rejected too.
 final class TokenRequests {
     private static final long NO_TIME = -1;
 
@@ -31,7 +31,7 @@ final class TokenRequests {
                 && !(connection.protocol() == SecurityProtocol.SSL && principal.equals(KafkaPrincipal.ANONYMOUS));
     }
 
-    /// `handlers`, with this check before those that change tokens.
+    /// Returns `handlers` with this check in front of those that change tokens.
     static Map<ApiKeys, ApiHandler> before(Map<ApiKeys, ApiHandler> handlers) {
         Map<ApiKeys, ApiHandler> checked = new EnumMap<>(handlers);
         checked.computeIfPresent(ApiKeys.CREATE_DELEGATION_TOKEN, (_, handler) -> request -> create(request, handler));
@@ -54,17 +54,17 @@ final class TokenRequests {
         return checked;
     }
 
-    private static void pass(ClientRequest request, ApiHandler handler, AbstractResponse refusal) {
+    private static void pass(ClientRequest request, ApiHandler handler, AbstractResponse rejection) {
         if (allowed(request.connection())) handler.handle(request);
-        else request.reply(refusal);
+        else request.reply(rejection);
     }
 
     private static void create(ClientRequest request, ApiHandler handler) {
-        CreateDelegationTokenRequestData asked = ((CreateDelegationTokenRequest) request.body()).data();
+        CreateDelegationTokenRequestData data = ((CreateDelegationTokenRequest) request.body()).data();
         KafkaPrincipal requester = request.connection().principal();
-        String name = asked.ownerPrincipalName();
+        String name = data.ownerPrincipalName();
         KafkaPrincipal owner =
-                name == null || name.isEmpty() ? requester : new KafkaPrincipal(asked.ownerPrincipalType(), name);
+                name == null || name.isEmpty() ? requester : new KafkaPrincipal(data.ownerPrincipalType(), name);
         if (allowed(request.connection())) handler.handle(request);
         else
             request.reply(CreateDelegationTokenResponse.prepareResponse(

@@ -4,15 +4,15 @@ import io.chronik.server.net.ClientRequest;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Which topics a client may read. Sessions remember what they read while rights come and go: so it is asked for each
-/// topic at each fetch.
+/// Decides which topics a client may read. A fetch session outlives changes to the ACLs, so the fetch handler
+/// checks each topic on every fetch.
 @FunctionalInterface
 public interface ReadRights {
-    /// Everybody may read everything.
+    /// Allows everything.
     ReadRights ALL = _ -> null;
 
-    /// By the names of topics; null when there is nothing that the sender may not read. Any thread, as long as the
-    /// request is not answered.
+    /// A test for topic names, or null if the sender may read everything. It can be used on any thread until the
+    /// request is completed.
     @Nullable
     Predicate<String> of(ClientRequest request);
 }

@@ -327,7 +327,7 @@ class EncryptedListenerTest {
             assertThat(nodeSeenBy(client)).isEqualTo("CN=node");
         }
         assertThat(lines.list)
-                .filteredOn(line -> line.getMessage().contains("certificate from before stays"))
+                .filteredOn(line -> line.getMessage().contains("keeping the previous certificate"))
                 .singleElement()
                 .satisfies(
                         line -> assertThat(line.getKeyValuePairs().toString()).contains("has no private key"));

@@ -129,7 +129,7 @@ class EncryptedPeersTest {
 
     @Test
     void aNodeOfAnotherClusterIsRefusedThoughItsAuthorityIsKnown() throws Exception {
-        assertRefused(authority.node("two", 1), "the certificate is that of a node of another cluster");
+        assertRefused(authority.node("two", 1), "the certificate belongs to a node of another cluster");
     }
 
     @Test
@@ -137,7 +137,7 @@ class EncryptedPeersTest {
         var client = authority.issue("CN=node-1");
         KeyMaterial keys = new KeyMaterial(
                 client.keys().getPrivate(), List.of(client.certificate()), List.of(authority.certificate()));
-        assertRefused(keys, "the certificate is not that of a node");
+        assertRefused(keys, "the certificate is not a node certificate");
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class ConnectionExceptions {
                             address, Integer.parseInt(one.substring(colon + 1).strip()));
                 }
             } catch (UnknownHostException e) {
-                LOG.atWarn().addKeyValue("host", host).log("{} names a host that is not known", SETTING);
+                LOG.atWarn().addKeyValue("host", host).log("ignoring a host in {} that cannot be resolved", SETTING);
             }
         }
         return exceptions;

@@ -158,7 +158,7 @@ final class AuditLog {
                 LOG.atWarn()
                         .addKeyValue("from", source)
                         .addKeyValue("leftOut", count.leftOut)
-                        .log("more lines like the last ones were left out");
+                        .log("repeated authorization decisions were not logged");
         });
     }
 

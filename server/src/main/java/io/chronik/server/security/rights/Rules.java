@@ -65,17 +65,17 @@ public record Rules(Collection<AclBinding> acls, Set<String> superUsers, boolean
             allowing = acl;
         }
         if (allowing != null) return new Verdict(true, text(allowing));
-        if (isAboutIt) return new Verdict(false, "no rule allows it");
+        if (isAboutIt) return new Verdict(false, "no ACL allows it");
         return allowsWithoutRule
                 ? new Verdict(true, "allow.everyone.if.no.acl.found")
-                : new Verdict(false, "no rule is about it");
+                : new Verdict(false, "no ACL matches the resource");
     }
 
     /// Decides whether `operation` is allowed on any possible resource of `type`, by trying a name for each ALLOW.
     Verdict judgeAny(KafkaPrincipal principal, String host, AclOperation operation, ResourceType type) {
         Verdict unnamed = judge(principal, host, operation, type, UNNAMED);
         if (unnamed.allowed()) return unnamed;
-        Verdict denial = new Verdict(false, "no rule allows it");
+        Verdict denial = new Verdict(false, "no ACL allows it");
         for (AclBinding acl : acls) {
             if (acl.pattern().resourceType() != type
                     || acl.entry().permissionType() != AclPermissionType.ALLOW

@@ -55,9 +55,9 @@ public record SecurityState(String mode, boolean decides, boolean anonymousMayAl
 
     /// Decides about `permission` on the resource `name` for a client at the address `host`, and gives the reason.
     public Rules.Verdict explain(KafkaPrincipal who, SecurityProtocol protocol, String host, Right right, String name) {
-        if (!decides) return new Rules.Verdict(true, "rules do not count yet: chronik.security is " + mode);
+        if (!decides) return new Rules.Verdict(true, "authorization is not enabled: chronik.security is " + mode);
         if (isFree(who, protocol))
-            return new Rules.Verdict(true, "chronik.security is optional: who comes without TLS may do everything");
+            return new Rules.Verdict(true, "chronik.security is optional: ACLs do not apply to plaintext clients");
         AclOperation wider = right.orOnCluster();
         if (wider != null) {
             Rules.Verdict onCluster = rules.judge(who, host, wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);

@@ -16,7 +16,7 @@ final class Exchange {
     private static final byte[] NOTHING = {};
     /// Kafka's message for a wrong password.
     static final String WRONG_PROOF = "Invalid client credentials";
-    static final String NOT_ASCII = "SCRAM takes names in ASCII only; others can come by PLAIN, behind TLS";
+    static final String NOT_ASCII = "SCRAM supports only ASCII user names; use PLAIN over TLS for other names";
     /// Maps those of Kafka's error messages that do not quote client input to the reason that is logged.
     private static final Map<String, String> CAUSES = Map.of(
             WRONG_PROOF,
@@ -24,9 +24,9 @@ final class Exchange {
             NOT_ASCII,
             NOT_ASCII,
             "Invalid client nonce in the final client message.",
-            "the nonce of another login",
+            "the nonce belongs to another exchange",
             "Authentication failed: Client requested an authorization id that is different from username",
-            "asks to act as somebody else",
+            "the authorization id differs from the user name",
             "Authentication failed: username not specified",
             "no user name",
             "Authentication failed: password not specified",
@@ -50,7 +50,7 @@ final class Exchange {
 
     /// Evaluates the client's next message. Once the exchange has ended, every further message is rejected.
     Step next(byte[] message) {
-        Step step = over ? refused("the login has failed before") : evaluated(message);
+        Step step = over ? refused("the exchange has already ended") : evaluated(message);
         over |= !(step instanceof Step.Challenge);
         return step;
     }
@@ -69,7 +69,7 @@ final class Exchange {
         if (answers.cause != null) return new Step.Refused(answers.claimed, answers.cause, text(answer));
         if (!server.isComplete()) return new Step.Challenge(answer == null ? NOTHING : answer);
         KnownUser user = answers.user;
-        if (user == null) return refused("nobody was named");
+        if (user == null) return refused("the exchange completed without a user");
         return new Step.Accepted(user, answer == null ? NOTHING : answer);
     }
 

@@ -73,7 +73,7 @@ final class LoginStage implements RequestHandler {
 
     @Override
     public String refusal() {
-        return isOpen() || attempt != null ? requests.refusal() : "request before the client has logged in";
+        return isOpen() || attempt != null ? requests.refusal() : "request before authentication";
     }
 
     @Override
@@ -86,13 +86,13 @@ final class LoginStage implements RequestHandler {
         Session now = session;
         if (attempt != null) {
             if (request.body() instanceof SaslAuthenticateRequest message) onMessage(request, message);
-            else refuseOutOfTurn(request, "another request during the login");
+            else refuseOutOfTurn(request, "unexpected request during SASL authentication");
         } else if (request.body() instanceof SaslHandshakeRequest handshake
                 && (now == null || now.mayLogInAgain(request.receivedNs()))) {
             onHandshake(request, handshake);
         } else if (now != null && now.isOver(request.receivedNs())) {
-            login.onEnded(connection, now, "expired, and the client has not renewed it");
-            request.close("login expired");
+            login.onEnded(connection, now, "the session expired and the client did not re-authenticate");
+            request.close("SASL session expired");
         } else if (isOpen() || request.body() instanceof ApiVersionsRequest) {
             requests.handle(request);
         } else {
@@ -113,7 +113,7 @@ final class LoginStage implements RequestHandler {
                 .setMechanisms(new ArrayList<>(rules.config().mechanisms()));
         if (mechanism == null) {
             answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
-            refuse(wanted, "", "mechanism not offered", 0, () -> request.reply(new SaslHandshakeResponse(answer)));
+            refuse(wanted, "", "the mechanism is not enabled on this listener", 0, () -> request.reply(new SaslHandshakeResponse(answer)));
             return;
         }
         attempt = new Attempt(mechanism, mechanism.begin(), request.receivedNs());
@@ -155,7 +155,7 @@ final class LoginStage implements RequestHandler {
 
     private void evaluate(byte[] message, Answer answer) {
         Attempt current = attempt;
-        if (current == null) throw new IllegalStateException("no login is under way");
+        if (current == null) throw new IllegalStateException("no authentication is in progress");
         busy = true;
         connection.hold(true);
         long beganNs = System.nanoTime();
@@ -197,7 +197,7 @@ final class LoginStage implements RequestHandler {
             refuse(
                     mechanism,
                     claimed,
-                    "logs in again as somebody else",
+                    "re-authentication as a different user",
                     tookMs,
                     () -> answer.refused("Authentication failed: the user cannot change on a connection"));
             return;
@@ -206,7 +206,7 @@ final class LoginStage implements RequestHandler {
             refuse(
                     mechanism,
                     claimed,
-                    "logs in again by another mechanism",
+                    "re-authentication with a different mechanism",
                     tookMs,
                     () -> answer.refused("Authentication failed: the mechanism cannot change on a connection"));
             return;
@@ -256,7 +256,7 @@ final class LoginStage implements RequestHandler {
             return;
         }
         Attempt current = attempt;
-        login.onRefused(connection, current == null ? "" : current.mechanism().name(), "", "the login took too long");
+        login.onRefused(connection, current == null ? "" : current.mechanism().name(), "", "authentication timed out");
         connection.finish();
     }
 

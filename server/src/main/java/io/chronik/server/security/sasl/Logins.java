@@ -18,7 +18,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
-/// A node's SASL authentication. It creates a [ListenerAuthenticator] for each listener, and verifies the passwords
+/// A node's SASL authentication. It creates a [SaslAuthenticator] for each listener, and verifies the passwords
 /// of HTTP and console users. Thread-safe.
 public final class Logins implements AutoCloseable {
     private static final int KEY_BYTES = 32;

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// SASL authentication on one listener. It gives each connection a [ConnectionAuthenticator], and logs and counts
+/// SASL authentication on one listener. It gives each connection a [SaslConnectionHandler], and logs and counts
 /// the outcomes. Thread-safe.
 public final class SaslLogin implements Login {
     private static final LogGate REFUSED = new LogGate(LoggerFactory.getLogger(SaslLogin.class), Level.WARN);
@@ -55,19 +55,19 @@ public final class SaslLogin implements Login {
     void onRefused(IdentifiedConnection connection, String mechanism, String claimed, String cause) {
         String known = rules.mechanisms().containsKey(mechanism) ? mechanism : "other";
         meter.onLogin(connection.client().listener(), known, false);
-        log(connection, mechanism, claimed, cause, "login refused");
+        log(connection, mechanism, claimed, cause, "authentication failed");
     }
 
     /// Logs an internal error, and returns the reason to give for the failed authentication.
     static String onFailed(Throwable failure) {
-        FAILED.line().setCause(failure).log("a login could not be looked at");
-        return "this node has failed to look at it";
+        FAILED.line().setCause(failure).log("internal error during authentication");
+        return "internal error";
     }
 
     /// An authenticated session has expired, or its user has been deleted.
     void onEnded(IdentifiedConnection connection, Session session, String cause) {
         String user = session.user().principal().getName();
-        log(connection, session.mechanism(), user, cause, "login ended, connection closed");
+        log(connection, session.mechanism(), user, cause, "SASL session ended; closing the connection");
     }
 
     private static void log(

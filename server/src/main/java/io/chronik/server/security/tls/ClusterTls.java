@@ -96,7 +96,7 @@ public final class ClusterTls {
             LOG.atWarn()
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", bad.getMessage())
-                    .log("this node's certificate can not be used");
+                    .log("cannot use this node's stored TLS certificate");
             return;
         }
         use(kept, keys);
@@ -119,10 +119,10 @@ public final class ClusterTls {
         } catch (IOException | BadKeys bad) {
             LOG.atWarn()
                     .addKeyValue("reason", bad.getMessage())
-                    .log("the certificate in this node's settings can not be used; the one from before stays");
+                    .log("cannot use the certificate in chronik.tls.certificate; keeping the previous certificate");
         }
         if (!security.equals(now.security))
-            LOG.atInfo().addKeyValue("security", now.security).log("security of this node's listeners");
+            LOG.atInfo().addKeyValue("security", now.security).log("the security mode of this node's listeners changed");
         security = now.security;
         return now.security.equals(SecurityMode.REQUIRED) && !before;
     }

@@ -36,7 +36,7 @@ public final class KeyWatch {
                     try {
                         keys.refresh();
                     } catch (RuntimeException failure) {
-                        LOG.atError().setCause(failure).log("TLS files could not be looked at; it is tried again");
+                        LOG.atError().setCause(failure).log("failed to check the TLS files for changes; retrying");
                     }
                     watch(keys);
                 }));

@@ -46,7 +46,7 @@ public final class NodesTls implements Encryption, OutgoingTls {
     public void use(KeyMaterial keys, Mode mode, boolean preferred) throws BadKeys {
         if (keys.authorities().isEmpty())
             throw new BadKeys(
-                    "nodes must know the authority that signs their certificates; set ssl.truststore.location");
+                    "TLS between nodes needs the CA that signs their certificates; set ssl.truststore.location");
         ownCertificateProblem(keys)
                 .ifPresent(reason -> LOG.atWarn()
                         .addKeyValue("listener", options.listener())
@@ -98,7 +98,7 @@ public final class NodesTls implements Encryption, OutgoingTls {
             return options.jdkClient(keys, NodeTrust.of(keys, peer -> check(NodeName.of(peer))))
                     .newEngine(ByteBufAllocator.DEFAULT);
         } catch (BadKeys e) {
-            throw new IllegalStateException("keys that serve between nodes are refused by the JDK", e);
+            throw new IllegalStateException("the JDK rejects the keys that are in use between nodes", e);
         }
     }
 
@@ -122,9 +122,9 @@ public final class NodesTls implements Encryption, OutgoingTls {
     private void check(Optional<NodeName> peer) {
         Optional<NodeName> self = known().self;
         if (self.isEmpty()) return;
-        if (peer.isEmpty()) throw new IllegalArgumentException("the certificate is not that of a node");
+        if (peer.isEmpty()) throw new IllegalArgumentException("the certificate is not a node certificate");
         if (!peer.get().clusterId().equals(self.get().clusterId()))
-            throw new IllegalArgumentException("the certificate is that of a node of another cluster: " + peer.get());
+            throw new IllegalArgumentException("the certificate belongs to a node of another cluster: " + peer.get());
     }
 
     private static Optional<NodeName> nameOf(SSLSession session) {

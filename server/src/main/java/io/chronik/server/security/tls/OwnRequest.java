@@ -42,7 +42,7 @@ public final class OwnRequest {
                 made = CertificateRequest.of(keys, name, hosts.get());
                 LOG.atInfo()
                         .addKeyValue("fingerprint", fingerprint(keys))
-                        .log("a certificate is asked for; compare the key's fingerprint when it is signed");
+                        .log("created a certificate signing request; compare this key fingerprint before you sign it");
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (BadKeys e) {

@@ -67,7 +67,7 @@ public final class WatchedKeys {
                 LOG.atWarn()
                         .addKeyValue("listener", listener)
                         .addKeyValue("reason", problem)
-                        .log("TLS files can not be used; the certificate from before stays");
+                        .log("cannot use the changed TLS files; keeping the previous certificate");
             lastProblem = problem;
         }
     }
@@ -87,9 +87,9 @@ public final class WatchedKeys {
             if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ))
                 LOG.atWarn()
                         .addKeyValue("file", file)
-                        .log("every user of this machine can read this secret; chmod 600 it");
+                        .log("this secret file is readable by all users of this machine; restrict it with chmod 600");
         } catch (IOException | UnsupportedOperationException unknown) {
-            LOG.atDebug().setCause(unknown).log("permissions unknown");
+            LOG.atDebug().setCause(unknown).log("cannot read the file's permissions");
         }
     }
 }

@@ -87,7 +87,7 @@ class PlainLoginTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-        bob|admin|of file ; asks to act as somebody else
+        bob|admin|of file ; the authorization id differs from the user name
         |admin|           ; no password
         ||of file         ; no user name
         admin|of file     ; malformed message
@@ -112,7 +112,7 @@ class PlainLoginTest {
         assertThat(login("|alice|secret"))
                 .isInstanceOfSatisfying(
                         Step.Refused.class,
-                        refused -> assertThat(refused.cause()).isEqualTo("this node has failed to look at it"));
+                        refused -> assertThat(refused.cause()).isEqualTo("internal error"));
     }
 
     @Test

@@ -157,7 +157,7 @@ class ScramLoginTest {
         assertThat(second.next(proof))
                 .isInstanceOfSatisfying(
                         Step.Refused.class,
-                        refused -> assertThat(refused.cause()).isEqualTo("the nonce of another login"));
+                        refused -> assertThat(refused.cause()).isEqualTo("the nonce belongs to another exchange"));
         assertThat(first.next(proof)).isInstanceOf(Step.Accepted.class);
     }
 
@@ -196,7 +196,7 @@ class ScramLoginTest {
         assertThat(step)
                 .isInstanceOfSatisfying(
                         Step.Refused.class,
-                        refused -> assertThat(refused.cause()).isEqualTo("asks to act as somebody else"));
+                        refused -> assertThat(refused.cause()).isEqualTo("the authorization id differs from the user name"));
     }
 
     /// Cut, changed and lengthened at random: each is answered, and none logs in.

@@ -52,7 +52,7 @@ class NodesTlsTest {
         KeyMaterial ofUser = new KeyMaterial(
                 user.keys().getPrivate(), List.of(user.certificate()), List.of(authority.certificate()));
 
-        assertThatThrownBy(() -> shakesHandsWith(ofUser)).hasStackTraceContaining("not that of a node");
+        assertThatThrownBy(() -> shakesHandsWith(ofUser)).hasStackTraceContaining("not a node certificate");
         assertThatThrownBy(() -> shakesHandsWith(authority.node("two", 2))).hasStackTraceContaining("another cluster");
         assertThatThrownBy(() -> shakesHandsWith(new TestAuthority().node("one", 2)))
                 .hasStackTraceContaining("PKIX");
