@@ -27,7 +27,7 @@ record() {
   local scripts=src/test/resources/io/chronik/it/responses port=${KAFKA_PORT:-19492} settings
   mapfile -t settings < <(grep -v '^#' "$scripts/broker.properties")
   dir=$(mktemp -d)
-  ./rights.sh kafka "$port" "$dir" "${settings[@]}" \
+  ./authorization.sh kafka "$port" "$dir" "${settings[@]}" \
     "listeners=PLAINTEXT://127.0.0.1:$port,CONTROLLER://127.0.0.1:$((port + 1)),SASL_PLAINTEXT://127.0.0.1:$((port + 2))" \
     listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT >"$dir/log" 2>&1 &
   broker=$!

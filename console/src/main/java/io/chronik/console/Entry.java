@@ -4,12 +4,12 @@ import io.chronik.admin.Json;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.Inside;
 import io.chronik.server.deputy.Deputy;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.Request;
 import io.chronik.server.http.Visitor;
-import io.chronik.server.security.sasl.Logins;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -89,10 +89,10 @@ final class Entry {
         boolean hasNoUsers =
                 isOpen && node.image().get().security().credentials().isEmpty();
         if (hasNoUsers || !visitor.isPrivate()) return Optional.empty();
-        Optional<Logins.SignedIn> user = node.logins().signIn(basic.user(), basic.password());
+        Optional<NodeAuthenticator.SignedIn> user = node.logins().signIn(basic.user(), basic.password());
         if (user.isEmpty() && rejectedPasswords.add(basic))
             onWrongPassword(request, basic, WRONG_PASSWORD + "; ignored, as it may be meant for a proxy");
-        return user.map(Logins.SignedIn::principal);
+        return user.map(NodeAuthenticator.SignedIn::principal);
     }
 
     /// Browsers answer a Basic challenge with a dialog, and forget the password of a proxy when it gets a 401.
@@ -140,9 +140,9 @@ final class Entry {
         if (!Visitor.of(request).isPrivate()) throw new Refusal(403, Visitor.NOT_PRIVATE);
     }
 
-    private Logins.SignedIn check(Request request, Visitor.Login login) {
+    private NodeAuthenticator.SignedIn check(Request request, Visitor.Login login) {
         requirePrivate(request);
-        Optional<Logins.SignedIn> user = node.logins().signIn(login.user(), login.password());
+        Optional<NodeAuthenticator.SignedIn> user = node.logins().signIn(login.user(), login.password());
         if (user.isPresent()) return user.get();
         onWrongPassword(request, login, WRONG_PASSWORD);
         throw new Refusal(401, WRONG_PASSWORD);

@@ -1,6 +1,6 @@
 package io.chronik.console;
 
-import io.chronik.server.security.sasl.Logins;
+import io.chronik.security.sasl.NodeAuthenticator;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ final class Sessions {
 
     private static final int TOKEN_BYTES = 32;
 
-    private record Session(Logins.SignedIn user, long usedMs) {
+    private record Session(NodeAuthenticator.SignedIn user, long usedMs) {
         boolean isOver(long nowMs) {
             return nowMs - usedMs > IDLE_MS || !user.stillCounts().getAsBoolean();
         }
@@ -29,7 +29,7 @@ final class Sessions {
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Session> byToken = new LinkedHashMap<>();
 
-    synchronized String begin(Logins.SignedIn user, long nowMs) {
+    synchronized String begin(NodeAuthenticator.SignedIn user, long nowMs) {
         byToken.values().removeIf(session -> session.isOver(nowMs));
         List<String> own = byToken.entrySet().stream()
                 .filter(each -> each.getValue().user.principal().equals(user.principal()))

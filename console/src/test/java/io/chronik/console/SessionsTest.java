@@ -2,7 +2,7 @@ package io.chronik.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.security.sasl.Logins;
+import io.chronik.security.sasl.NodeAuthenticator;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ class SessionsTest {
     private final Sessions sessions = new Sessions();
 
     private String begin(String user) {
-        return sessions.begin(new Logins.SignedIn(new KafkaPrincipal("User", user), () -> true), 0);
+        return sessions.begin(new NodeAuthenticator.SignedIn(new KafkaPrincipal("User", user), () -> true), 0);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package io.chronik.server;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.deputy.Deputy;
 import io.chronik.server.deputy.InnerWay;
-import io.chronik.server.security.sasl.Logins;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public record Inside(
         NodeConfig config,
         InnerWay way,
-        Logins logins,
+        NodeAuthenticator logins,
         BooleanSupplier rulesCount,
         Supplier<ClusterImage> image,
         Supplier<Optional<String>> obstacle,

@@ -3,6 +3,13 @@ package io.chronik.server;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.metadata.security.TokenSecret;
+import io.chronik.security.ClientSecurity;
+import io.chronik.security.InternalListenerWarning;
+import io.chronik.security.authorization.RequestAuthorizer;
+import io.chronik.security.quota.ClientQuotas;
+import io.chronik.security.quota.ConnectionQuotas;
+import io.chronik.security.sasl.MetadataCredentialStore;
+import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.api.Apis;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.HttpConfig;
@@ -33,15 +40,11 @@ import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.peer.PeerAddresses;
 import io.chronik.server.quorum.NodeAddress;
 import io.chronik.server.quorum.PrivateMetadata;
+import io.chronik.server.quota.ConnectionOverrides;
 import io.chronik.server.replica.UncleanElections;
-import io.chronik.server.security.limits.ClientLimits;
-import io.chronik.server.security.limits.ConnectionExceptions;
-import io.chronik.server.security.limits.ConnectionRates;
-import io.chronik.server.security.rights.Rights;
-import io.chronik.server.security.sasl.Logins;
-import io.chronik.server.security.sasl.MetadataCredentials;
-import io.chronik.server.security.tls.HttpTls;
 import io.chronik.server.sentinel.SentinelProcess;
+import io.chronik.server.tls.HttpTls;
+import io.chronik.server.tls.NodeTls;
 import io.chronik.server.watch.NodeWatch;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -205,14 +208,14 @@ public final class Node implements AutoCloseable {
         metadata.addListener(ground.memory());
         metadata.addListener(new HeapReport(ground.memory().limits(), metadata, strands.lane("heap report")));
         // Before this node is counted on: it knows the rules when clients come.
-        Rights rights =
-                new Rights(config.settings(), metadata::image, config.topics().autoCreate(), strands.lane("audit"));
+        RequestAuthorizer rights = new RequestAuthorizer(
+                config.settings(), metadata::image, config.topics().autoCreate(), strands.lane("audit"));
         metadata.addListener(rights);
-        metadata.addListener(new OpenInternalListener(
+        metadata.addListener(new InternalListenerWarning(
                 config.listeners().internal().bind(),
-                rights::count,
+                rights::isEnabled,
                 () -> ground.tls().nodes().mode() == Encryption.Mode.REQUIRED));
-        Logins logins = parts.opened(logins(metadata, metrics));
+        NodeAuthenticator logins = parts.opened(logins(metadata, metrics));
         // Before there is a page that tells of the cluster.
         if (http != null) http.restrict(rights.pages(logins::byPassword));
         NodeCoordinators coordinators =
@@ -221,7 +224,7 @@ public final class Node implements AutoCloseable {
                 NodePeers.local(config.listeners().internal().bind(), peers.port()),
                 ground.tls().nodes());
         inside = new Inside(
-                config, way, logins, rights::count, metadata::image, readiness::obstacle, metrics::producedBytes);
+                config, way, logins, rights::isEnabled, metadata::image, readiness::obstacle, metrics::producedBytes);
         NodeWatch watch = parts.opened(new NodeWatch(new NodeWatch.Ground(
                 config.nodeId(),
                 metrics,
@@ -265,13 +268,13 @@ public final class Node implements AutoCloseable {
         parts.opened(membership);
     }
 
-    private Network takeClients(NodeApis apis, Rights rights, Logins logins) throws Exception {
+    private Network takeClients(NodeApis apis, RequestAuthorizer rights, NodeAuthenticator logins) throws Exception {
         NodeGround ground = apis.ground();
         NodeMetrics metrics = ground.metrics();
         MetadataService metadata = apis.metadata();
-        ClientLimits limits = new ClientLimits(config.settings(), System::nanoTime, metrics.limits());
+        ClientQuotas limits = new ClientQuotas(config.settings(), System::nanoTime, metrics.limits());
         metadata.addListener(limits);
-        ConnectionRates rates = new ConnectionRates(config.settings(), System::nanoTime);
+        ConnectionQuotas rates = new ConnectionQuotas(config.settings(), System::nanoTime);
         metadata.addListener(rates);
         NodeTls tls = ground.tls();
         tls.ofCluster().apply(metadata::image);
@@ -299,9 +302,9 @@ public final class Node implements AutoCloseable {
         return bound;
     }
 
-    private Logins logins(MetadataService metadata, NodeMetrics metrics) {
-        Logins logins = new Logins(
-                new MetadataCredentials(
+    private NodeAuthenticator logins(MetadataService metadata, NodeMetrics metrics) {
+        NodeAuthenticator logins = new NodeAuthenticator(
+                new MetadataCredentialStore(
                         metadata::image,
                         metadata.clusterId(),
                         TokenSecret.of(config.settings().set()),
@@ -341,7 +344,7 @@ public final class Node implements AutoCloseable {
         NetSettings settings = defaults.withMaxRequestBytes(network.maxRequestBytes())
                 .withConnections(
                         network.maxConnections(),
-                        new MaxPerAddress(network.maxConnectionsPerIp(), ConnectionExceptions.of(config.settings())))
+                        new MaxPerAddress(network.maxConnectionsPerIp(), ConnectionOverrides.of(config.settings())))
                 .withTimes(idleMs, defaults.frameMs());
         return network.maxQueuedBytes() > 0 ? settings.withRequestMemory(network.maxQueuedBytes()) : settings;
     }

@@ -2,6 +2,7 @@ package io.chronik.server;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.controller.FeatureUpdates;
+import io.chronik.security.authorization.RequestAuthorizer;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
@@ -29,15 +30,14 @@ import io.chronik.server.api.TopicCreation;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.fetch.FetchHandler;
+import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
-import io.chronik.server.fetch.ReadRights;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.quorum.NodeIdentity;
-import io.chronik.server.security.rights.Rights;
-import io.chronik.server.security.tls.ClusterTls;
-import io.chronik.server.security.tls.OwnRequest;
+import io.chronik.server.tls.ClusterTls;
+import io.chronik.server.tls.NodeCertificateRequest;
 import io.chronik.server.watch.NodeWatch;
 import java.util.HashMap;
 import java.util.List;
@@ -54,16 +54,16 @@ record NodeApis(
         NodeCoordinators coordinators,
         NodeWatch watch,
         NodeIdentity identity) {
-    Apis ofClients(Rights rights) {
+    Apis ofClients(RequestAuthorizer rights) {
         return build(rights, rights, ground.metrics().fetched());
     }
 
     /// For nodes that ask as clients do: no rule counts, and what they read is no traffic of consumers.
     Apis ofNodes() {
-        return build(Guard.OPEN, ReadRights.ALL, FetchMeter.NONE);
+        return build(Guard.OPEN, ReadAuthorizer.ALL, FetchMeter.NONE);
     }
 
-    private Apis build(Guard guard, ReadRights rights, FetchMeter fetched) {
+    private Apis build(Guard guard, ReadAuthorizer rights, FetchMeter fetched) {
         Apis.Builder apis = new Apis.Builder(new LongRequests(guard, metadata::image));
         addRecords(apis, rights, fetched);
         addDescriptions(apis);
@@ -82,7 +82,7 @@ record NodeApis(
     }
 
     private OwnSettings ownSettings() {
-        OwnRequest request = new OwnRequest(
+        NodeCertificateRequest request = new NodeCertificateRequest(
                 config().storage().directory(),
                 identity.clusterId(),
                 identity.nodeId(),
@@ -90,8 +90,8 @@ record NodeApis(
         // Most clients ask for all settings, never for one: so an authority in the cluster's settings asks too.
         return wanted -> {
             Map<String, String> own = new HashMap<>();
-            request.text(wanted.contains(OwnRequest.SETTING) || ClusterTls.hasAuthority(metadata.image()))
-                    .ifPresent(text -> own.put(OwnRequest.SETTING, text));
+            request.text(wanted.contains(NodeCertificateRequest.SETTING) || ClusterTls.hasCa(metadata.image()))
+                    .ifPresent(text -> own.put(NodeCertificateRequest.SETTING, text));
             List<String> warnings = ground.memory().warnings();
             if (!warnings.isEmpty()) own.put(NodeMemory.WARNINGS, String.join("\n", warnings));
             return own;
@@ -107,7 +107,7 @@ record NodeApis(
         return ground.strands().workers();
     }
 
-    private void addRecords(Apis.Builder apis, ReadRights rights, FetchMeter fetched) {
+    private void addRecords(Apis.Builder apis, ReadAuthorizer rights, FetchMeter fetched) {
         PartitionLookup lookup = new PartitionLookup(metadata, replicas.registry());
         NodeMetrics metrics = ground.metrics();
         Strands strands = ground.strands();

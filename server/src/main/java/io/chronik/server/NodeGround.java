@@ -15,6 +15,7 @@ import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.EventLoops;
 import io.chronik.server.quorum.MetadataDirectory;
+import io.chronik.server.tls.NodeTls;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 

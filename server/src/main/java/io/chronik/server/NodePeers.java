@@ -22,7 +22,7 @@ import io.chronik.server.net.Network;
 import io.chronik.server.peer.NettyPeerNetwork;
 import io.chronik.server.peer.PeerAddresses;
 import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.security.tls.NodesTls;
+import io.chronik.server.tls.InterNodeTls;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -60,7 +60,7 @@ final class NodePeers implements AutoCloseable {
             EventLoops dataLoops,
             Executor workers,
             NetListener metrics,
-            NodesTls tls,
+            InterNodeTls tls,
             ApiHandler looking)
             throws BindFailure {
         loops = EventLoops.start(1);

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfigLoader;
 import io.chronik.server.config.StartFlags;
-import io.chronik.server.security.tls.TestAuthority;
-import io.chronik.server.security.tls.TestAuthority.Identity;
+import io.chronik.server.tls.TestCa;
+import io.chronik.server.tls.TestCa.Identity;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class EncryptedNodeTest {
     private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
 
     @SuppressWarnings("NullAway.Init")
-    private TestAuthority authority;
+    private TestCa authority;
 
     @SuppressWarnings("NullAway.Init")
     private Identity own;
@@ -58,7 +58,7 @@ class EncryptedNodeTest {
 
     @BeforeEach
     void makeCertificates() throws Exception {
-        authority = new TestAuthority();
+        authority = new TestCa();
         own = authority.issue("CN=node");
     }
 
@@ -85,7 +85,7 @@ class EncryptedNodeTest {
         settings.put("bootstrap.servers", "localhost:" + node.ports().get("SSL"));
         settings.put("security.protocol", "SSL");
         settings.put("ssl.truststore.type", "PEM");
-        settings.put("ssl.truststore.certificates", TestAuthority.pem(authority.certificate()));
+        settings.put("ssl.truststore.certificates", TestCa.pem(authority.certificate()));
         return settings;
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfigLoader;
 import io.chronik.server.config.StartFlags;
-import io.chronik.server.security.tls.TestAuthority;
-import io.chronik.server.security.tls.TestAuthority.Identity;
+import io.chronik.server.tls.TestCa;
+import io.chronik.server.tls.TestCa.Identity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ class LoginOverTlsTest {
     void plainAndScramWork() throws Exception {
         // Given
         Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         Identity own = authority.issue("CN=node");
         Path keys = Files.writeString(directory.resolve("node.pem"), own.keyPem() + own.chainPem());
         List<String> settings = List.of(
@@ -57,7 +57,7 @@ class LoginOverTlsTest {
             client.put("bootstrap.servers", "localhost:" + node.ports().get("SASL_SSL"));
             client.put("security.protocol", "SASL_SSL");
             client.put("ssl.truststore.type", "PEM");
-            client.put("ssl.truststore.certificates", TestAuthority.pem(authority.certificate()));
+            client.put("ssl.truststore.certificates", TestCa.pem(authority.certificate()));
 
             // Then
             try (Admin admin = Admin.create(as(client, "PLAIN", PLAIN, "admin", "admin-secret"))) {

@@ -7,7 +7,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeConfigLoader;
 import io.chronik.server.config.StartFlags;
-import io.chronik.server.security.tls.TestAuthority;
+import io.chronik.server.tls.TestCa;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -110,11 +110,11 @@ class SecuringTest {
                 Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", 20_000, "request.timeout.ms", 10_000));
     }
 
-    private Map<String, Object> encrypted(TestAuthority authority) throws Exception {
+    private Map<String, Object> encrypted(TestCa authority) throws Exception {
         Map<String, Object> settings = plain();
         settings.put("security.protocol", "SSL");
         settings.put("ssl.truststore.type", "PEM");
-        settings.put("ssl.truststore.certificates", TestAuthority.pem(authority.certificate()));
+        settings.put("ssl.truststore.certificates", TestCa.pem(authority.certificate()));
         return settings;
     }
 
@@ -145,8 +145,8 @@ class SecuringTest {
         }
     }
 
-    private static void give(Admin admin, TestAuthority authority, int count) throws Exception {
-        set(admin, ALL_NODES, "chronik.tls.authorities", TestAuthority.pem(authority.certificate()));
+    private static void give(Admin admin, TestCa authority, int count) throws Exception {
+        set(admin, ALL_NODES, "chronik.tls.authorities", TestCa.pem(authority.certificate()));
         for (int id = 1; id <= count; id++)
             set(admin, node(id), "chronik.tls.certificate", authority.sign(requestOf(admin, id)));
     }
@@ -156,7 +156,7 @@ class SecuringTest {
         // Given
         List<NodeConfig> configs = configs(3);
         start(configs);
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         try (Admin admin = Admin.create(plain())) {
             admin.createTopics(
                             List.of(new NewTopic("records", 3, (short) 3).configs(Map.of("min.insync.replicas", "3"))))
@@ -203,7 +203,7 @@ class SecuringTest {
         // Given
         List<NodeConfig> configs = configs(1, "chronik.http.listener=127.0.0.1:0");
         start(configs);
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         try (WebClient early = new WebClient(authority);
                 Admin admin = Admin.create(plain())) {
             assertThat(early.status("http", httpPort())).isEqualTo(200);
@@ -216,8 +216,7 @@ class SecuringTest {
             // Then
             await().until(() -> WebClient.statusOfNew("https", httpPort(), authority) == 200);
             assertThat(WebClient.statusOfNew("http", httpPort(), authority)).isEqualTo(200);
-            assertThat(WebClient.statusOfNew("https", httpPort(), new TestAuthority()))
-                    .isEqualTo(WebClient.NO_ANSWER);
+            assertThat(WebClient.statusOfNew("https", httpPort(), new TestCa())).isEqualTo(WebClient.NO_ANSWER);
 
             // When nothing but TLS is taken, also from who has been connected for long
             set(admin, ALL_NODES, "chronik.security", "required");
@@ -230,7 +229,7 @@ class SecuringTest {
         nodes.removeLast().close();
         start(configs);
         assertThat(WebClient.statusOfNew("http", httpPort(), authority)).isEqualTo(400);
-        TestAuthority next = new TestAuthority();
+        TestCa next = new TestCa();
         try (Admin admin = Admin.create(encrypted(authority))) {
             give(admin, next, 1);
         }
@@ -257,7 +256,7 @@ class SecuringTest {
     @Test
     void nodesTalkTlsWithFilesOfTheirOwnFromTheStart() throws Exception {
         // Given
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         Path keys = authority.issue("CN=nodes").writePem(directory.resolve("nodes.pem"));
         Path trusted = authority.writeStore(directory.resolve("trusted.p12"), "PKCS12", "secret");
 
@@ -272,7 +271,7 @@ class SecuringTest {
         // Then
         produce(plain());
         int internal = ports.getFirst();
-        try (SSLSocket stranger = new TestAuthority().connect(internal, null)) {
+        try (SSLSocket stranger = new TestCa().connect(internal, null)) {
             assertThatThrownBy(stranger::startHandshake).hasMessageContaining("certif");
         }
     }

@@ -1,6 +1,6 @@
 package io.chronik.server;
 
-import io.chronik.server.security.tls.TestAuthority;
+import io.chronik.server.tls.TestCa;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +17,7 @@ final class WebClient implements AutoCloseable {
 
     private final HttpClient client;
 
-    WebClient(TestAuthority authority) throws Exception {
+    WebClient(TestCa authority) throws Exception {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, null);
         trusted.setCertificateEntry("authority", authority.certificate());
@@ -40,7 +40,7 @@ final class WebClient implements AutoCloseable {
         }
     }
 
-    static int statusOfNew(String scheme, int port, TestAuthority authority) throws Exception {
+    static int statusOfNew(String scheme, int port, TestCa authority) throws Exception {
         try (WebClient client = new WebClient(authority)) {
             return client.status(scheme, port);
         }

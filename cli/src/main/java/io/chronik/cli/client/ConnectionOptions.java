@@ -1,8 +1,8 @@
 package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
-import io.chronik.server.security.tls.BadKeys;
-import io.chronik.server.security.tls.ClientKeys;
+import io.chronik.server.tls.ClientPemKeys;
+import io.chronik.server.tls.InvalidKeysException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -95,8 +95,8 @@ public final class ConnectionOptions {
     private static Map<String, String> withReadableKey(Map<String, String> values) {
         if (!values.getOrDefault("security.protocol", "").endsWith("SSL")) return values;
         try {
-            return ClientKeys.inline(values);
-        } catch (BadKeys bad) {
+            return ClientPemKeys.inline(values);
+        } catch (InvalidKeysException bad) {
             throw new Failure(String.valueOf(bad.getMessage()), bad);
         }
     }

@@ -11,7 +11,8 @@ public final class SaslHandlers {
 
     public static Map<ApiKeys, ApiHandler> handlers() {
         ApiHandler reject = request -> {
-            throw new IllegalSaslStateException("SASL is not enabled on this listener, or the connection is already authenticated");
+            throw new IllegalSaslStateException(
+                    "SASL is not enabled on this listener, or the connection is already authenticated");
         };
         return Map.of(ApiKeys.SASL_HANDSHAKE, reject, ApiKeys.SASL_AUTHENTICATE, reject);
     }

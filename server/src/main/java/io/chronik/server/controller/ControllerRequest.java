@@ -4,7 +4,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.server.security.limits.ChangeLimits;
+import io.chronik.server.quota.MutationQuotas;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -53,7 +53,7 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
 
     /// What a decision rests on; `newest` has all decisions before it.
     public record Grounds(
-            ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, ChangeLimits limits) {}
+            ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {}
 
     @FunctionalInterface
     public interface Response<A> {

@@ -19,7 +19,7 @@ import io.chronik.metadata.controller.PartitionQuota;
 import io.chronik.metadata.controller.ProducerIds;
 import io.chronik.metadata.controller.Removal;
 import io.chronik.server.controller.ControllerRequest.Work;
-import io.chronik.server.security.limits.ChangeLimits;
+import io.chronik.server.quota.MutationQuotas;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
@@ -143,7 +143,7 @@ public final class ControllerRequests {
             ObjIntConsumer<A> throttle) {
         Requester requester = Requester.of(asked);
         if (requester.isNode()) return decider.apply(PartitionQuota.NONE);
-        ChangeLimits.Share share = on.limits()
+        MutationQuotas.RequestQuota share = on.limits()
                 .of(
                         on.newest().security(),
                         requester.principal().getName(),

@@ -16,7 +16,7 @@ import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftHost;
-import io.chronik.server.security.limits.ChangeLimits;
+import io.chronik.server.quota.MutationQuotas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +67,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final ConfigCatalog catalog;
     private final AtomicInteger pending = new AtomicInteger();
     private final ControllerTimes times;
-    private final ChangeLimits limits;
+    private final MutationQuotas limits;
     private final DecisionQueue decisions;
     private Role role = new Role.Starting(new ArrayList<>());
     /// The last one that was known.
@@ -115,7 +115,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         this.image = image;
         this.settings = settings;
         this.catalog = catalog;
-        this.limits = new ChangeLimits(settings.brokerProperties(), System::nanoTime);
+        this.limits = new MutationQuotas(settings.brokerProperties(), System::nanoTime);
         this.times = ControllerTimes.of(settings.brokerProperties());
     }
 

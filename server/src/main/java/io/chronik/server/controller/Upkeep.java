@@ -11,7 +11,7 @@ import io.chronik.metadata.controller.InternalTopicGrowth;
 import io.chronik.metadata.controller.LeaderBalance;
 import io.chronik.metadata.controller.Membership;
 import io.chronik.metadata.controller.VoterCount;
-import io.chronik.metadata.controller.security.Tokens;
+import io.chronik.metadata.controller.security.DelegationTokens;
 import io.chronik.server.quorum.MetadataLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,8 @@ final class Upkeep {
         tasks.add(growth(Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.replication.factor", settings));
         tasks.add(new Task(
                 INDEXES_MS, newest -> new Membership(newest, settings, catalog).recordIndexes(liveness.indexes())));
-        tasks.add(new Task(tokenSweepMs(settings), newest -> Tokens.sweep(newest, System.currentTimeMillis())));
+        tasks.add(
+                new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, System.currentTimeMillis())));
         if (balanceMs > 0) tasks.add(new Task(balanceMs, newest -> balance.next(newest, MAX_ELECTIONS)));
     }
 

@@ -4,9 +4,9 @@ import static io.chronik.server.controller.ControllerRequest.Answered.WHEN_KNOWN
 
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.security.AclChanges;
-import io.chronik.metadata.controller.security.Quotas;
+import io.chronik.metadata.controller.security.DelegationTokens;
+import io.chronik.metadata.controller.security.QuotaChanges;
 import io.chronik.metadata.controller.security.ScramUsers;
-import io.chronik.metadata.controller.security.Tokens;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.server.controller.ControllerRequest.Work;
 import java.util.List;
@@ -68,14 +68,14 @@ final class UserRequests {
                     WHEN_KNOWN,
                     ControllerRequest::usual,
                     (asked, on) ->
-                            Quotas.alter(asked, on.newest(), on.settings().memory()),
+                            QuotaChanges.alter(asked, on.newest(), on.settings().memory()),
                     AlterClientQuotasResponse::new);
 
     public static final ControllerRequest<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData>
             CREATE_DELEGATION_TOKEN = new ControllerRequest<>(
                     ApiKeys.CREATE_DELEGATION_TOKEN,
                     new Work.Decide<>((asked, on) -> admitted(tokens(asked, on).create(asked, Uuid.randomUuid()), on)),
-                    Tokens::response,
+                    DelegationTokens::response,
                     WHEN_KNOWN,
                     ControllerRequest::usual);
 
@@ -101,8 +101,8 @@ final class UserRequests {
         return decision;
     }
 
-    private static Tokens tokens(ApiMessage asked, ControllerRequest.Grounds on) {
-        return new Tokens(
+    private static DelegationTokens tokens(ApiMessage asked, ControllerRequest.Grounds on) {
+        return new DelegationTokens(
                 on.newest(),
                 on.settings().brokerProperties(),
                 Requester.of(asked).principal(),

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.chronik.server.config.HostPort;
 import io.chronik.server.net.Encryption;
-import io.chronik.server.security.tls.NodesTls;
+import io.chronik.server.tls.InterNodeTls;
 import java.security.KeyStore;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
 /// How Kafka's clients get into the cluster from within a node: by the internal listeners, beginning with its `own`.
-public record InnerWay(HostPort own, NodesTls tls) {
+public record InnerWay(HostPort own, InterNodeTls tls) {
     private static final int TIMEOUT_MS = 5_000;
     private static final String KEYS = "chronik.nodes.tls";
 
@@ -37,11 +37,11 @@ public record InnerWay(HostPort own, NodesTls tls) {
 
     /// Gives a client the node's keys as they are when it connects.
     public static final class Engines implements SslEngineFactory {
-        private @Nullable NodesTls tls;
+        private @Nullable InterNodeTls tls;
 
         @Override
         public void configure(Map<String, ?> properties) {
-            tls = (NodesTls) properties.get(KEYS);
+            tls = (InterNodeTls) properties.get(KEYS);
         }
 
         @Override

@@ -38,7 +38,7 @@ public final class FetchHandler implements ApiHandler {
     private final FetchMeter meter;
     private final LeaderHints leaders;
     private final int maxBytes;
-    private final ReadRights rights;
+    private final ReadAuthorizer rights;
 
     /// Without a memory limit for fetch sessions.
     public FetchHandler(
@@ -49,7 +49,7 @@ public final class FetchHandler implements ApiHandler {
             Lane timers,
             FetchMeter meter,
             int maxBytes,
-            ReadRights rights) {
+            ReadAuthorizer rights) {
         this(
                 lookup,
                 replicas,
@@ -72,7 +72,7 @@ public final class FetchHandler implements ApiHandler {
             Lane timers,
             FetchMeter meter,
             int maxBytes,
-            ReadRights rights,
+            ReadAuthorizer rights,
             MemoryPool sessionMemory) {
         this.rights = rights;
         this.reader = new PartitionReader(lookup, replicas);

@@ -1,6 +1,6 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.security.tls.CertificateMeter;
+import io.chronik.server.tls.CertificateMeter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,13 +1,13 @@
 package io.chronik.server.metrics;
 
 import io.chronik.metadata.security.QuotaKind;
-import io.chronik.server.security.limits.LimitMeter;
+import io.chronik.security.quota.ThrottleMeter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /// How often quotas have made clients wait.
-final class LimitMeters implements LimitMeter {
+final class LimitMeters implements ThrottleMeter {
     private final Map<QuotaKind, LongAdder> waits = new ConcurrentHashMap<>();
 
     @Override

@@ -1,6 +1,8 @@
 package io.chronik.server.metrics;
 
 import io.chronik.coordinators.transactions.TransactionMeter;
+import io.chronik.security.quota.ThrottleMeter;
+import io.chronik.security.sasl.AuthenticationMeter;
 import io.chronik.server.api.FetchMeter;
 import io.chronik.server.api.ProduceMeter;
 import io.chronik.server.memory.NodeMemory;
@@ -10,10 +12,8 @@ import io.chronik.server.partitions.LeadershipListener;
 import io.chronik.server.quorum.MeteredTransport;
 import io.chronik.server.quorum.RaftTransport;
 import io.chronik.server.replica.ReplicationMeter;
-import io.chronik.server.security.limits.LimitMeter;
-import io.chronik.server.security.sasl.LoginMeter;
-import io.chronik.server.security.tls.CertificateMeter;
 import io.chronik.server.sentinel.SentinelMeter;
+import io.chronik.server.tls.CertificateMeter;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
@@ -110,7 +110,7 @@ public final class NodeMetrics {
         timeoutFactor = current;
     }
 
-    public LimitMeter limits() {
+    public ThrottleMeter limits() {
         return limits;
     }
 
@@ -118,7 +118,7 @@ public final class NodeMetrics {
         return certificates;
     }
 
-    public LoginMeter logins() {
+    public AuthenticationMeter logins() {
         return logins;
     }
 

@@ -10,7 +10,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.server.quorum.ImageListener;
-import io.chronik.server.security.limits.ChangeLimits;
+import io.chronik.server.quota.MutationQuotas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -119,7 +119,7 @@ public final class InMemoryMetadata implements MetadataService {
                 image,
                 ControllerSettings.defaults(),
                 new KafkaConfigCatalog(),
-                new ChangeLimits(Map.of(), System::nanoTime));
+                new MutationQuotas(Map.of(), System::nanoTime));
         Decision<A> decision = decider.decide(request, grounds);
         if (creationError == Errors.NONE) decision.commands().forEach(this::apply);
         return decision.reply();

@@ -40,7 +40,7 @@ class FetchSessionTest {
             new VirtualTime().lane(),
             new SilentMeter(),
             1 << 20,
-            ReadRights.ALL,
+            ReadAuthorizer.ALL,
             memory);
 
     private FetchResponseData fetch(short version, FetchRequestData request) {

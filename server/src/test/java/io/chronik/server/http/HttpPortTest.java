@@ -13,8 +13,8 @@ import io.chronik.server.net.Encryption;
 import io.chronik.server.net.Encryption.Mode;
 import io.chronik.server.net.NetListener;
 import io.chronik.server.net.NoLeaks;
-import io.chronik.server.security.tls.HttpTls;
-import io.chronik.server.security.tls.TestAuthority;
+import io.chronik.server.tls.HttpTls;
+import io.chronik.server.tls.TestCa;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -55,7 +55,7 @@ class HttpPortTest {
         private final HttpTls tls = HttpTls.always(new NodeSettings(new KafkaConfigCatalog(), Map.of()));
         private final Mode mode;
 
-        Switched(Mode mode, TestAuthority authority) throws Exception {
+        Switched(Mode mode, TestCa authority) throws Exception {
             this.mode = mode;
             tls.use(authority.node("cluster", 1));
         }
@@ -159,7 +159,7 @@ class HttpPortTest {
 
     @Test
     void whoDoesNotReadHoldsUpNoStop() throws Exception {
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         for (Mode mode : List.of(Mode.NEVER, Mode.REQUIRED)) {
             CountDownLatch begun = new CountDownLatch(1);
             open(new Limits(9, LONG_MS, LONG_MS, LONG_MS), new Switched(mode, authority), out -> {
@@ -290,7 +290,7 @@ class HttpPortTest {
     /// The limits are long, so an answer is one that came at once.
     @Test
     void theFirstByteOfAConnectionTellsWhatItSpeaks() throws Exception {
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         for (Mode mode : Mode.values()) {
             open(new Limits(9, LONG_MS, LONG_MS, LONG_MS), new Switched(mode, authority), out -> out.write('x'));
             String plain = rest(connect(ONCE));
@@ -311,7 +311,7 @@ class HttpPortTest {
                     assertThat(rest(connect("\0\0\0\7"))).contains("this port takes https only");
                     assertThat(encrypted).startsWith("HTTP/1.1 200");
                     assertThat(refused).hasValue(2);
-                    assertThat(encrypted(new TestAuthority())).isEmpty();
+                    assertThat(encrypted(new TestCa())).isEmpty();
                     await().untilAsserted(() -> assertThat(refused).hasValue(3));
                 }
             }
@@ -320,7 +320,7 @@ class HttpPortTest {
     }
 
     /// Empty when there is no handshake.
-    private String encrypted(TestAuthority authority) throws Exception {
+    private String encrypted(TestCa authority) throws Exception {
         try (SSLSocket socket = authority.connect(port.address().getPort(), null)) {
             socket.startHandshake();
             socket.getOutputStream().write(ONCE.getBytes(StandardCharsets.US_ASCII));

@@ -8,11 +8,11 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.security.tls.CertificateMeter;
-import io.chronik.server.security.tls.ListenerTls;
-import io.chronik.server.security.tls.TestAuthority;
-import io.chronik.server.security.tls.TestAuthority.Identity;
-import io.chronik.server.security.tls.WatchedKeys;
+import io.chronik.server.tls.CertificateMeter;
+import io.chronik.server.tls.ListenerTls;
+import io.chronik.server.tls.TestCa;
+import io.chronik.server.tls.TestCa.Identity;
+import io.chronik.server.tls.WatchedKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ class EncryptedListenerTest {
     private long frameMs = 10_000;
 
     @SuppressWarnings("NullAway.Init")
-    private TestAuthority authority;
+    private TestCa authority;
 
     @SuppressWarnings("NullAway.Init")
     private WatchedKeys keys;
@@ -71,9 +71,9 @@ class EncryptedListenerTest {
     void record() throws Exception {
         lines.start();
         log.addAppender(lines);
-        authority = new TestAuthority();
+        authority = new TestCa();
         authority.issue("CN=node").writePem(directory.resolve("node.pem"));
-        Files.writeString(directory.resolve("authorities.pem"), TestAuthority.pem(authority.certificate()));
+        Files.writeString(directory.resolve("authorities.pem"), TestCa.pem(authority.certificate()));
         set.put("ssl.keystore.location", directory.resolve("node.pem").toString());
         set.put("ssl.truststore.location", directory.resolve("authorities.pem").toString());
     }
@@ -210,14 +210,14 @@ class EncryptedListenerTest {
     void certificateOfAnotherAuthorityIsRefused() throws Exception {
         start("ssl.client.auth", "required");
         assertRefused(
-                client(new TestAuthority(authority.name()).issue("CN=alice")),
+                client(new TestCa(authority.name()).issue("CN=alice")),
                 "no authority known here has signed the certificate");
     }
 
     @Test
     void clientThatDoesNotTrustTheNodeIsNamed() throws Exception {
         start();
-        RawClient stranger = new RawClient(new TestAuthority().connect(port(), null));
+        RawClient stranger = new RawClient(new TestCa().connect(port(), null));
         assertRefused(stranger, "the peer does not accept the certificate shown here");
     }
 

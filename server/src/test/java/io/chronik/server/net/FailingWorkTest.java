@@ -23,8 +23,8 @@ import io.chronik.server.api.TopicCreation;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.fetch.FetchHandler;
+import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
-import io.chronik.server.fetch.ReadRights;
 import io.chronik.server.net.RequestCorpus.Sample;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.chronik.server.transactions.InitProducerIdHandler;
@@ -243,7 +243,7 @@ class FailingWorkTest {
                         new DirectLane(),
                         new SilentMeter(),
                         1 << 20,
-                        ReadRights.ALL));
+                        ReadAuthorizer.ALL));
         return apis.build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0));
     }
 

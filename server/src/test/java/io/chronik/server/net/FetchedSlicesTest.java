@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.LogSlice;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.security.tls.ListenerTls;
-import io.chronik.server.security.tls.TestAuthority;
+import io.chronik.server.tls.ListenerTls;
+import io.chronik.server.tls.TestCa;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
@@ -213,7 +213,7 @@ class FetchedSlicesTest {
         }
     }
 
-    private static TestServer encrypted(TestAuthority authority, RequestHandler handler) throws Exception {
+    private static TestServer encrypted(TestCa authority, RequestHandler handler) throws Exception {
         NodeSettings settings = new NodeSettings(new KafkaConfigCatalog(), Map.of());
         ListenerTls tls = new ListenerTls(settings, "SSL", SecurityProtocol.SSL);
         tls.use(authority.node("cluster", 1));
@@ -223,7 +223,7 @@ class FetchedSlicesTest {
 
     @Test
     void encryptedSlicesArriveExactlyAndInOrder() throws Exception {
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         RequestHandler handler = request -> request.reply(
                 response(slice(1000, 3_000_000, true), slice(5, 70_000, false), slice(4_000_000, 190_000, true)));
         try (TestServer server = encrypted(authority, handler);
@@ -242,7 +242,7 @@ class FetchedSlicesTest {
 
     @Test
     void aReaderOfEncryptedSlicesThatGoesAwayInTheMiddleLeavesNothingOpen() throws Exception {
-        TestAuthority authority = new TestAuthority();
+        TestCa authority = new TestCa();
         RequestHandler handler = request -> request.reply(response(slice(0, FILE_BYTES, true), slice(0, 10, true)));
         try (TestServer server = encrypted(authority, handler)) {
             for (int i = 0; i < 5; i++) {

@@ -6,9 +6,9 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.security.quota.ClientQuotas;
+import io.chronik.security.quota.ThrottleMeter;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.security.limits.ClientLimits;
-import io.chronik.server.security.limits.LimitMeter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +32,9 @@ class ThrottledClientTest {
     private static final int BYTES = 10_000;
     private static final int REQUESTS = 25;
 
-    private static ClientLimits limits(String key, double value) {
+    private static ClientQuotas limits(String key, double value) {
         NodeSettings settings = new NodeSettings(new KafkaConfigCatalog(), Map.of("quota.window.num", "2"));
-        ClientLimits limits = new ClientLimits(settings, System::nanoTime, LimitMeter.NONE);
+        ClientQuotas limits = new ClientQuotas(settings, System::nanoTime, ThrottleMeter.NONE);
         ClusterImage after = ClusterImage.EMPTY.apply(new SecurityCommand.SetQuotas(
                 new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "ANONYMOUS")),
                 new TreeMap<>(Map.of(key, value)),
@@ -59,7 +59,7 @@ class ThrottledClientTest {
         else request.reply(new ProduceResponse(new ProduceResponseData()));
     }
 
-    private static Duration timeFor(int requests, ClientLimits limits, int acksOfAllButTheLast) throws Exception {
+    private static Duration timeFor(int requests, ClientQuotas limits, int acksOfAllButTheLast) throws Exception {
         ListenerSecurity security = ListenerSecurity.NONE.withLogin(limits.after(Login.NONE));
         try (TestServer server = new TestServer(
                         EventLoops.start(1), NetSettings.defaults(), security, ThrottledClientTest::answer);
@@ -86,7 +86,7 @@ class ThrottledClientTest {
     @Test
     void whoKeepsANodeBusyGetsHisShareOfItsTime() throws Exception {
         // Given requests that take 10 ms each, of somebody who may take a fifth of a thread
-        ClientLimits limits = limits("request_percentage", 20);
+        ClientQuotas limits = limits("request_percentage", 20);
         ListenerSecurity security = ListenerSecurity.NONE.withLogin(limits.after(Login.NONE));
         long takenNs = Duration.ofMillis(10).toNanos();
         RequestHandler busy = request -> {

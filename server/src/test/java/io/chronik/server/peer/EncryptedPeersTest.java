@@ -19,9 +19,9 @@ import io.chronik.server.net.NetListener;
 import io.chronik.server.net.NetSettings;
 import io.chronik.server.net.Network;
 import io.chronik.server.peer.PeerNetwork.Purpose;
-import io.chronik.server.security.tls.KeyMaterial;
-import io.chronik.server.security.tls.NodesTls;
-import io.chronik.server.security.tls.TestAuthority;
+import io.chronik.server.tls.InterNodeTls;
+import io.chronik.server.tls.KeyMaterial;
+import io.chronik.server.tls.TestCa;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -46,14 +46,14 @@ import org.junit.jupiter.api.Timeout;
 class EncryptedPeersTest {
     private final EventLoops loops = EventLoops.start(2);
     private final Network server = new Network(loops, NetSettings.defaults(), NetListener.NONE);
-    private final NodesTls here = new NodesTls();
-    private final NodesTls there = new NodesTls();
+    private final InterNodeTls here = new InterNodeTls();
+    private final InterNodeTls there = new InterNodeTls();
     private final NettyPeerNetwork peers = new NettyPeerNetwork(
             1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, here, SilenceClock.realTime());
     private final BlockingQueue<SecurityProtocol> protocols = new LinkedBlockingQueue<>();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik.server.net");
-    private final TestAuthority authority = new TestAuthority();
+    private final TestCa authority = new TestCa();
 
     EncryptedPeersTest() throws Exception {}
 
@@ -142,7 +142,7 @@ class EncryptedPeersTest {
 
     @Test
     void aNodeOfAnUnknownAuthorityIsRefused() throws Exception {
-        assertRefused(new TestAuthority().node("one", 1), "no authority known here has signed the certificate");
+        assertRefused(new TestCa().node("one", 1), "no authority known here has signed the certificate");
     }
 
     @Test

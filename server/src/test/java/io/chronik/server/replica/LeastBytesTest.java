@@ -11,8 +11,8 @@ import io.chronik.server.api.LeaderHints;
 import io.chronik.server.api.PartitionLookup;
 import io.chronik.server.api.SilentMeter;
 import io.chronik.server.fetch.FetchHandler;
+import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
-import io.chronik.server.fetch.ReadRights;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ class LeastBytesTest {
                 node.time.strand(),
                 new SilentMeter(),
                 ENOUGH,
-                ReadRights.ALL);
+                ReadAuthorizer.ALL);
         FetchRequestData data = new FetchRequestData()
                 .setMaxWaitMs(500)
                 .setMinBytes(minBytes)

@@ -20,8 +20,8 @@ import io.chronik.server.api.ProduceHandler;
 import io.chronik.server.api.ProduceMeter;
 import io.chronik.server.api.SilentMeter;
 import io.chronik.server.fetch.FetchHandler;
+import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
-import io.chronik.server.fetch.ReadRights;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import io.chronik.server.partitions.TopicSettingsSource;
@@ -106,7 +106,7 @@ class ReplicatedReadsTest {
                 node.time.strand(),
                 new SilentMeter(),
                 1 << 20,
-                ReadRights.ALL);
+                ReadAuthorizer.ALL);
         FetchTopic topic = new FetchTopic()
                 .setTopic(version < 13 ? "topic" : "")
                 .setTopicId(version < 13 ? Uuid.ZERO_UUID : node.topicId)

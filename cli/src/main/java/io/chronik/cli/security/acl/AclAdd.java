@@ -5,7 +5,7 @@ import io.chronik.admin.NotFound;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.client.ItemResults;
 import io.chronik.metadata.security.AclHost;
-import io.chronik.server.security.rights.Rules;
+import io.chronik.security.acl.AclPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -82,7 +82,7 @@ final class AclAdd extends AdministratorCommand {
                 .forEach(why -> output.warn("this ACL will match no client: " + why));
         var answers = admin.createAcls(rules).values();
         ItemResults results = new ItemResults(admin, NotFound.Kind.rule);
-        rules.forEach(rule -> results.await(Rules.text(rule), AdminResults.resultFor(rule, answers), "ok"));
+        rules.forEach(rule -> results.await(AclPolicy.text(rule), AdminResults.resultFor(rule, answers), "ok"));
         return results.show(output);
     }
 

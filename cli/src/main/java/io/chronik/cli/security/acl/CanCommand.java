@@ -1,8 +1,8 @@
 package io.chronik.cli.security.acl;
 
 import io.chronik.cli.client.AdministratorCommand;
-import io.chronik.server.security.rights.Rules;
-import io.chronik.server.security.rights.SecurityState;
+import io.chronik.security.acl.AclPolicy;
+import io.chronik.security.acl.AuthorizationState;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
@@ -75,9 +75,9 @@ public final class CanCommand extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         String principal = AclSyntax.principal(user);
-        SecurityState state = ClusterAuthorization.of(admin);
-        Rules.Verdict verdict = ClusterAuthorization.judge(state, principal, address, operation, target);
-        if (host == null && state.decides() && state.rules().dependsOnHost(principal, target.type(), target.name()))
+        AuthorizationState state = ClusterAuthorization.of(admin);
+        AclPolicy.Verdict verdict = ClusterAuthorization.judge(state, principal, address, operation, target);
+        if (host == null && state.enabled() && state.policy().dependsOnHost(principal, target.type(), target.name()))
             output.warn("some of these ACLs depend on the client's address; this answer is for " + LOOPBACK
                     + ", and --host sets another");
         Answer answer = new Answer(

@@ -4,10 +4,10 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.security.ListedAcl;
+import io.chronik.security.acl.AclPolicy;
+import io.chronik.security.acl.AuthorizationState;
 import io.chronik.server.api.AuthorizedOperations;
-import io.chronik.server.security.rights.Right;
-import io.chronik.server.security.rights.Rules;
-import io.chronik.server.security.rights.SecurityState;
+import io.chronik.server.authorization.Permission;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,52 +18,57 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.internals.SecurityUtils;
 
-/// Reads a cluster's [SecurityState], and answers `chronik security can` from it.
+/// Reads a cluster's [AuthorizationState], and answers `chronik security can` from it.
 public final class ClusterAuthorization {
     private ClusterAuthorization() {}
 
     /// With the settings of one live node. All nodes have the same, unless their files differ.
-    public static SecurityState of(Admin admin) {
+    public static AuthorizationState of(Admin admin) {
         Map<String, String> settings =
                 BrokerSettings.of(admin, ClusterNodes.of(admin).preferredNode().id());
         boolean hasUsers = !AdminResults.await(
                         admin.describeUserScramCredentials().users())
                 .isEmpty();
-        return SecurityState.of(settings, ListedAcl.acls(admin), hasUsers);
+        return AuthorizationState.of(settings, ListedAcl.acls(admin), hasUsers);
     }
 
     /// As the cluster would decide. `ALL` is allowed when each operation on the resource is.
-    static Rules.Verdict judge(
-            SecurityState state, String principal, String host, AclOperation operation, AclSyntax.AclResource target) {
+    static AclPolicy.Verdict judge(
+            AuthorizationState state,
+            String principal,
+            String host,
+            AclOperation operation,
+            AclSyntax.AclResource target) {
         KafkaPrincipal who = SecurityUtils.parseKafkaPrincipal(principal);
         if (operation != AclOperation.ALL) return judge(state, who, host, operation, target);
-        List<Rules.Verdict> verdicts = AuthorizedOperations.OF.getOrDefault(target.type(), Set.of(operation)).stream()
-                .sorted()
-                .map(each -> judge(state, who, host, each, target))
-                .toList();
+        List<AclPolicy.Verdict> verdicts =
+                AuthorizedOperations.OF.getOrDefault(target.type(), Set.of(operation)).stream()
+                        .sorted()
+                        .map(each -> judge(state, who, host, each, target))
+                        .toList();
         return verdicts.stream()
                 .filter(verdict -> !verdict.allowed())
                 .findFirst()
-                .orElseGet(() -> new Rules.Verdict(
+                .orElseGet(() -> new AclPolicy.Verdict(
                         true,
                         String.join(
                                 "; ",
                                 verdicts.stream()
-                                        .map(Rules.Verdict::rule)
+                                        .map(AclPolicy.Verdict::rule)
                                         .distinct()
                                         .toList())));
     }
 
     /// Whoever may create or delete topics in the whole cluster needs no ACL on the topic.
-    private static Rules.Verdict judge(
-            SecurityState state,
+    private static AclPolicy.Verdict judge(
+            AuthorizationState state,
             KafkaPrincipal who,
             String host,
             AclOperation operation,
             AclSyntax.AclResource target) {
         boolean isWider = target.type() == ResourceType.TOPIC
                 && (operation == AclOperation.CREATE || operation == AclOperation.DELETE);
-        Right right = new Right(target.type(), operation, isWider ? operation : null);
+        Permission right = new Permission(target.type(), operation, isWider ? operation : null);
         return state.explain(who, SecurityProtocol.PLAINTEXT, host, right, target.name());
     }
 }

@@ -8,7 +8,7 @@ import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.TlsProbe;
 import io.chronik.cli.cluster.NodeAdminClients;
 import io.chronik.cli.security.acl.ClusterAuthorization;
-import io.chronik.server.security.rights.SecurityState;
+import io.chronik.security.acl.AuthorizationState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 /// @param users who can log in with a password
 /// @param authorities whom all nodes trust
 record ObservedSecurity(
-        SecurityState rules,
+        AuthorizationState rules,
         List<NodeView> nodes,
         Set<String> topics,
         Optional<Set<String>> groups,
@@ -41,7 +41,7 @@ record ObservedSecurity(
     record NodeView(int id, Map<String, String> settings, Optional<X509Certificate> shown) {}
 
     static ObservedSecurity of(Admin admin, ConnectionOptions connection) {
-        SecurityState rules = ClusterAuthorization.of(admin);
+        AuthorizationState rules = ClusterAuthorization.of(admin);
         List<NodeView> nodes;
         try (NodeAdminClients admins = new NodeAdminClients(admin, connection)) {
             nodes = ClusterNodes.of(admin).active().stream()

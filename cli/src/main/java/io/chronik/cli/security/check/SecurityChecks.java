@@ -2,7 +2,7 @@ package io.chronik.cli.security.check;
 
 import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.security.rights.Rules;
+import io.chronik.security.acl.AclPolicy;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,8 +48,8 @@ final class SecurityChecks {
         observed.nodes().forEach(all::aboutCertificate);
         all.aboutAuthorities();
         all.aboutEverybody();
-        observed.rules().rules().acls().stream()
-                .sorted(Comparator.comparing(Rules::text))
+        observed.rules().policy().acls().stream()
+                .sorted(Comparator.comparing(AclPolicy::text))
                 .forEach(all::aboutRule);
         all.aboutUsers();
         all.findings.sort(Comparator.comparing(SecurityFinding::level));
@@ -58,7 +58,7 @@ final class SecurityChecks {
 
     private void aboutTheMode() {
         String mode = observed.rules().mode();
-        if (!observed.rules().decides())
+        if (!observed.rules().enabled())
             findings.add(
                     SecurityFinding.open("anybody who reaches a port may do everything: no rule counts yet", INIT));
         if (mode.equals(SecurityMode.OPTIONAL))
@@ -138,8 +138,8 @@ final class SecurityChecks {
     }
 
     private void aboutEverybody() {
-        Rules rules = observed.rules().rules();
-        if (rules.allowsWithoutRule())
+        AclPolicy rules = observed.rules().policy();
+        if (rules.allowIfNoAcl())
             findings.add(SecurityFinding.open(
                     "everybody may use what no rule is about: allow.everyone.if.no.acl.found is true",
                     setting("allow.everyone.if.no.acl.found=false")));
@@ -168,18 +168,18 @@ final class SecurityChecks {
         String host = rule.entry().host();
         Optional<String> unmatched = AclHost.whyNeverMatches(host);
         if (unmatched.isPresent()) {
-            String what = "an ACL matches no client: " + Rules.text(rule) + " (" + unmatched.get() + ")";
+            String what = "an ACL matches no client: " + AclPolicy.text(rule) + " (" + unmatched.get() + ")";
             // A DENY without effect leaves open what it was meant to close.
             findings.add(
                     allows ? SecurityFinding.note(what, removal(rule)) : SecurityFinding.open(what, removal(rule)));
         } else if (isForAll && allows)
             findings.add(SecurityFinding.open(
                     "a rule is for everybody who can connect" + (host.equals(AclHost.ANY) ? "" : " from " + host) + ": "
-                            + Rules.text(rule),
+                            + AclPolicy.text(rule),
                     removal(rule)));
         else if (matchesNothing(rule))
-            findings.add(
-                    SecurityFinding.note("a rule matches nothing that there is: " + Rules.text(rule), removal(rule)));
+            findings.add(SecurityFinding.note(
+                    "a rule matches nothing that there is: " + AclPolicy.text(rule), removal(rule)));
     }
 
     private boolean matchesNothing(AclBinding rule) {
@@ -218,7 +218,7 @@ final class SecurityChecks {
     }
 
     private void aboutUsers() {
-        Rules rules = observed.rules().rules();
+        AclPolicy rules = observed.rules().policy();
         for (String user : observed.users().stream().sorted().toList()) {
             String principal = "User:" + user;
             boolean isNamed = rules.superUsers().contains(principal)

@@ -5,7 +5,7 @@ import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.client.ItemResults;
 import io.chronik.cli.security.acl.ClusterAuthorization;
-import io.chronik.server.security.rights.SecurityState;
+import io.chronik.security.acl.AuthorizationState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,7 +27,7 @@ final class UserDelete extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         ItemResults results = new ItemResults(admin, NotFound.Kind.user);
-        SecurityState rules = ClusterAuthorization.of(admin);
+        AuthorizationState rules = ClusterAuthorization.of(admin);
         for (String user : users.stream().distinct().toList()) {
             List<ScramMechanism> known = UserAdmin.mechanisms(admin, user);
             if (known.isEmpty())
@@ -35,7 +35,7 @@ final class UserDelete extends AdministratorCommand {
             else if (known.stream()
                     .allMatch(mechanism -> results.succeeds(user, UserAdmin.delete(admin, user, mechanism))))
                 results.await(user, CompletableFuture.completedFuture(null), "ok");
-            if (rules.rules().acls().stream()
+            if (rules.policy().acls().stream()
                     .anyMatch(acl -> acl.entry().principal().equals("User:" + user)))
                 output.warn("rules are still about " + user + ", and count for whoever comes by that name: remove"
                         + " them with `chronik security acl remove " + user + "`");

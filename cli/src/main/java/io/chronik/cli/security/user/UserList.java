@@ -4,7 +4,7 @@ import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.cli.output.Table;
 import io.chronik.cli.security.acl.ClusterAuthorization;
-import io.chronik.server.security.rights.SecurityState;
+import io.chronik.security.acl.AuthorizationState;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,7 +22,7 @@ final class UserList extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        SecurityState rules = ClusterAuthorization.of(admin);
+        AuthorizationState rules = ClusterAuthorization.of(admin);
         List<Row> rows = UserAdmin.all(admin).stream()
                 .sorted(Comparator.comparing(UserScramCredentialsDescription::name))
                 .map(user -> row(user, rules))
@@ -38,15 +38,15 @@ final class UserList extends AdministratorCommand {
         return 0;
     }
 
-    private static Row row(UserScramCredentialsDescription user, SecurityState rules) {
+    private static Row row(UserScramCredentialsDescription user, AuthorizationState rules) {
         String principal = "User:" + user.name();
         return new Row(
                 user.name(),
                 user.credentialInfos().stream()
                         .map(credential -> credential.mechanism().mechanismName())
                         .toList(),
-                rules.rules().superUsers().contains(principal),
-                rules.rules().acls().stream()
+                rules.policy().superUsers().contains(principal),
+                rules.policy().acls().stream()
                         .filter(acl -> acl.entry().principal().equals(principal))
                         .count());
     }

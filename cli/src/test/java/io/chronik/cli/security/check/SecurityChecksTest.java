@@ -3,8 +3,8 @@ package io.chronik.cli.security.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.security.tls.Certificates;
-import io.chronik.server.security.rights.Rules;
-import io.chronik.server.security.rights.SecurityState;
+import io.chronik.security.acl.AclPolicy;
+import io.chronik.security.acl.AuthorizationState;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 
 class SecurityChecksTest {
-    private static final Rules NONE = new Rules(List.of(), Set.of(), false);
+    private static final AclPolicy NONE = new AclPolicy(List.of(), Set.of(), false);
 
     private static AclBinding rule(String who, String topic, PatternType pattern, AclPermissionType permission) {
         return new AclBinding(
@@ -32,13 +32,13 @@ class SecurityChecksTest {
 
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-    private static List<String> found(SecurityState rules, Map<String, String> settings) {
+    private static List<String> found(AuthorizationState rules, Map<String, String> settings) {
         X509Certificate good = Certificates.endingAt(NOW.plus(Duration.ofDays(200)));
         return found(rules, settings, rules.mode().equals("off") ? Optional.empty() : Optional.of(good), List.of(good));
     }
 
     private static List<String> found(
-            SecurityState rules,
+            AuthorizationState rules,
             Map<String, String> settings,
             Optional<X509Certificate> shown,
             List<X509Certificate> authorities) {
@@ -58,7 +58,7 @@ class SecurityChecksTest {
     @Test
     void anOpenClusterIsOpenInEachOfItsListeners() {
         assertThat(found(
-                        new SecurityState("off", false, false, NONE),
+                        new AuthorizationState("off", false, false, NONE),
                         Map.of(
                                 "listeners",
                                 "PLAINTEXT://127.0.0.1:9092,IN://10.0.0.1:9094,OUT://:9095,LOGIN://[::1]:1",
@@ -74,7 +74,7 @@ class SecurityChecksTest {
                                 + " only > chronik security init")
                 .noneMatch(line -> line.contains("OUT"));
         assertThat(found(
-                        new SecurityState("off", false, false, NONE),
+                        new AuthorizationState("off", false, false, NONE),
                         Map.of("chronik.http.listener", "https://10.0.0.1:8080")))
                 .noneMatch(line -> line.contains("metrics"));
     }
@@ -87,7 +87,9 @@ class SecurityChecksTest {
                 rule("User:ann", "orders-", PatternType.PREFIXED, AclPermissionType.ALLOW),
                 rule("User:ann", "*", PatternType.LITERAL, AclPermissionType.ALLOW),
                 rule("User:idle", "orders", PatternType.LITERAL, AclPermissionType.ALLOW));
-        assertThat(found(new SecurityState("required", true, false, new Rules(acls, Set.of(), false)), settings))
+        assertThat(found(
+                        new AuthorizationState("required", true, false, new AclPolicy(acls, Set.of(), false)),
+                        settings))
                 .containsExactly("note a rule matches nothing that there is: ALLOW User:idle READ on LITERAL TOPIC"
                         + " orders from * > chronik security acl remove User:idle read topic:orders");
 
@@ -96,8 +98,11 @@ class SecurityChecksTest {
                 rule("User:*", "orders-eu", PatternType.LITERAL, AclPermissionType.ALLOW),
                 rule("User:*", "it's", PatternType.PREFIXED, AclPermissionType.DENY));
         assertThat(found(
-                        new SecurityState(
-                                "required", true, false, new Rules(wide, Set.of("User:ANONYMOUS", "User:ann"), true)),
+                        new AuthorizationState(
+                                "required",
+                                true,
+                                false,
+                                new AclPolicy(wide, Set.of("User:ANONYMOUS", "User:ann"), true)),
                         settings))
                 .contains(
                         "open a rule is for everybody who can connect: ALLOW User:* READ on LITERAL TOPIC orders-eu"
@@ -122,7 +127,7 @@ class SecurityChecksTest {
                 from("app.example.com", "User:*", AclPermissionType.ALLOW));
         // When
         List<String> found =
-                found(new SecurityState("required", true, false, new Rules(acls, Set.of(), false)), Map.of());
+                found(new AuthorizationState("required", true, false, new AclPolicy(acls, Set.of(), false)), Map.of());
         // Then
         assertThat(found)
                 .satisfiesExactly(
@@ -145,7 +150,8 @@ class SecurityChecksTest {
         List<AclBinding> acls = List.of(
                 rule("User:ann", "*", PatternType.LITERAL, AclPermissionType.ALLOW),
                 rule("User:idle", "*", PatternType.LITERAL, AclPermissionType.ALLOW));
-        SecurityState rules = new SecurityState("required", true, false, new Rules(acls, Set.of(), false));
+        AuthorizationState rules =
+                new AuthorizationState("required", true, false, new AclPolicy(acls, Set.of(), false));
         X509Certificate soon = Certificates.endingAt(NOW.plus(Duration.ofDays(29)));
         X509Certificate later = Certificates.endingAt(NOW.plus(Duration.ofDays(31)));
         X509Certificate late = Certificates.endingAt(NOW.plus(Duration.ofDays(181)));

@@ -1,0 +1,220 @@
+package io.chronik.security.authorization;
+
+import io.chronik.base.Lane;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.SecurityCommand;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.net.ClientConnection;
+import io.chronik.server.net.ClientRequest;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.Warmup;
+
+/// What rights cost a Produce request, before its handler: with no rules that count, and with a thousand.
+@State(Scope.Thread)
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+@Fork(1)
+@Warmup(iterations = 3, time = 1)
+@Measurement(iterations = 5, time = 1)
+public class AuthorizationBenchmark {
+    private static final short VERSION = 12;
+
+    @Param({"-1", "1000"})
+    public int rules;
+
+    private RequestAuthorizer rights = rights(-1);
+    private final ClientRequest request = new Produce();
+    private long handled;
+
+    @Setup
+    public void setUp() {
+        rights = rights(rules);
+    }
+
+    private static RequestAuthorizer rights(int count) {
+        Map<String, String> settings = count < 0
+                ? Map.of()
+                : Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        List<AclBinding> acls = new ArrayList<>();
+        for (int i = 0; i < count; i++)
+            acls.add(new AclBinding(
+                    new ResourcePattern(ResourceType.TOPIC, i == 0 ? "orders" : "topic-" + i, PatternType.LITERAL),
+                    new AccessControlEntry("User:ANONYMOUS", "*", AclOperation.WRITE, AclPermissionType.ALLOW)));
+        ImageDelta.Builder delta = new ImageDelta.Builder(ClusterImage.EMPTY);
+        Command added = new SecurityCommand.AddAcls(acls);
+        delta.apply(added);
+        RequestAuthorizer rights = new RequestAuthorizer(
+                new NodeSettings(new KafkaConfigCatalog(), settings), () -> ClusterImage.EMPTY, true, new NoTimers());
+        rights.onImage(delta.at(1));
+        return rights;
+    }
+
+    @Benchmark
+    public long pass() {
+        rights.pass(request, _ -> handled++);
+        return handled;
+    }
+
+    private static final class NoTimers implements Lane {
+        @Override
+        public void execute(Runnable event) {
+            event.run();
+        }
+
+        @Override
+        public Timer after(long delayMs, Runnable event) {
+            return () -> {};
+        }
+
+        @Override
+        public long nowMs() {
+            return 0;
+        }
+    }
+
+    private static final class Produce implements ClientRequest {
+        private final RequestHeader header = new RequestHeader(ApiKeys.PRODUCE, VERSION, "bench", 1);
+        private final ClientConnection connection = new Connection();
+        private final ProduceRequest body;
+
+        Produce() {
+            ProduceRequestData data = new ProduceRequestData().setAcks((short) -1);
+            data.topicData()
+                    .add(new TopicProduceData()
+                            .setName("orders")
+                            .setPartitionData(List.of(new PartitionProduceData()
+                                    .setRecords(MemoryRecords.withRecords(
+                                            Compression.NONE, new SimpleRecord(1000, null, new byte[100]))))));
+            body = new ProduceRequest(data, VERSION);
+        }
+
+        @Override
+        public RequestHeader header() {
+            return header;
+        }
+
+        @Override
+        public AbstractRequest body() {
+            return body;
+        }
+
+        @Override
+        public ClientConnection connection() {
+            return connection;
+        }
+
+        @Override
+        public int bytes() {
+            return 200;
+        }
+
+        @Override
+        public long receivedNs() {
+            return 0;
+        }
+
+        @Override
+        public void reply(AbstractResponse response) {
+            throw new IllegalStateException("refused");
+        }
+
+        @Override
+        public void replyNothing() {}
+
+        @Override
+        public void close(String reason) {}
+    }
+
+    private static final class Connection implements ClientConnection {
+        private final InetAddress loopback = InetAddress.getLoopbackAddress();
+
+        @Override
+        public long id() {
+            return 1;
+        }
+
+        @Override
+        public String listener() {
+            return "PLAINTEXT";
+        }
+
+        @Override
+        public InetAddress peer() {
+            return loopback;
+        }
+
+        @Override
+        public KafkaPrincipal principal() {
+            return KafkaPrincipal.ANONYMOUS;
+        }
+
+        @Override
+        public SecurityProtocol protocol() {
+            return SecurityProtocol.PLAINTEXT;
+        }
+
+        @Override
+        public InetSocketAddress local() {
+            return new InetSocketAddress(loopback, 9092);
+        }
+
+        @Override
+        public String softwareName() {
+            return "bench";
+        }
+
+        @Override
+        public String softwareVersion() {
+            return "1";
+        }
+
+        @Override
+        public Executor eventLoop() {
+            return Runnable::run;
+        }
+
+        @Override
+        public CloseEvent onClose(Runnable event) {
+            return () -> {};
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.chronik.security.acl;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.security.SecurityImage;
+import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.config.NodeSettings;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+
+/// Everything that authorization depends on. A node takes it from its metadata and settings, and `chronik security`
+/// from what a node reports, so both explain a decision in the same way.
+///
+/// @param mode `chronik.security`: `off`, `optional` or `required`
+/// @param enabled whether authorization is enabled
+/// @param exemptsAnonymous while a cluster is being secured, anonymous plaintext clients are not subject to ACLs
+public record AuthorizationState(String mode, boolean enabled, boolean exemptsAnonymous, AclPolicy policy) {
+    private static final String AUTHORIZER = "authorizer.class.name";
+    private static final String SUPER_USERS = "super.users";
+    private static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
+
+    /// `settings` are the effective ones of a node.
+    public static AuthorizationState of(Map<String, String> settings, Collection<AclBinding> acls, boolean hasUsers) {
+        String mode = SecurityMode.of(settings);
+        boolean named = !settings.getOrDefault(AUTHORIZER, "").isBlank();
+        AclPolicy rules = new AclPolicy(
+                acls,
+                AclPolicy.principals(settings.getOrDefault(SUPER_USERS, "")),
+                Boolean.parseBoolean(settings.getOrDefault(ALLOW_EVERYONE, "").strip()));
+        return new AuthorizationState(
+                mode,
+                named || rules.enablesAuthorization(mode, hasUsers),
+                !named && mode.equals(SecurityMode.OPTIONAL),
+                rules);
+    }
+
+    /// A cluster-wide setting overrides the one in this node's file.
+    public static AuthorizationState of(NodeSettings settings, ClusterImage image) {
+        Map<String, String> effective = new HashMap<>(image.configOf(ClusterImage.ALL_NODES));
+        for (String name : List.of(SUPER_USERS, ALLOW_EVERYONE))
+            settings.text(name).ifPresent(value -> effective.putIfAbsent(name, value));
+        effective.put(AUTHORIZER, settings.text(AUTHORIZER).orElse(""));
+        SecurityImage security = image.security();
+        return of(effective, security.acls(), !security.credentials().isEmpty());
+    }
+
+    /// Whether such a client is exempt from the ACLs.
+    public boolean isExempt(KafkaPrincipal who, SecurityProtocol protocol) {
+        return exemptsAnonymous && protocol == SecurityProtocol.PLAINTEXT && who.equals(KafkaPrincipal.ANONYMOUS);
+    }
+
+    /// Decides about `permission` on the resource `name` for a client at the address `host`, and gives the reason.
+    public AclPolicy.Verdict explain(
+            KafkaPrincipal who, SecurityProtocol protocol, String host, Permission right, String name) {
+        if (!enabled) return new AclPolicy.Verdict(true, "authorization is not enabled: chronik.security is " + mode);
+        if (isExempt(who, protocol))
+            return new AclPolicy.Verdict(true, "chronik.security is optional: ACLs do not apply to plaintext clients");
+        AclOperation wider = right.orOnCluster();
+        if (wider != null) {
+            AclPolicy.Verdict onCluster = policy.decide(who, host, wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+            if (onCluster.allowed()) return onCluster;
+        }
+        AclPolicy.Verdict verdict = policy.decide(who, host, right.operation(), right.type(), name);
+        if (verdict.allowed() || right.operation() != AclOperation.IDEMPOTENT_WRITE) return verdict;
+        // WRITE on any topic implies it (KIP-679), and is what most producers rely on.
+        AclPolicy.Verdict write = policy.decideAny(who, host, AclOperation.WRITE, ResourceType.TOPIC);
+        return write.allowed()
+                ? write
+                : new AclPolicy.Verdict(false, verdict.rule() + ", and no topic may be written: " + write.rule());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.security.acl;
+
+import org.jspecify.annotations.NullMarked;

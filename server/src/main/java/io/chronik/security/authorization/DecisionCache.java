@@ -1,0 +1,40 @@
+package io.chronik.security.authorization;
+
+import io.chronik.security.acl.AuthorizationState;
+import io.chronik.server.authorization.ResourcePermission;
+import io.chronik.server.net.ClientConnection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/// Caches one connection's authorization decisions for Produce and Fetch, until the ACLs or the principal change.
+/// Thread-safe.
+final class DecisionCache {
+    /// The cache is cleared at this size, which limits a client that keeps using new names to about 100 KB.
+    static final int MAX = 500;
+
+    final AuthorizationState state;
+    final KafkaPrincipal who;
+    private final Map<ResourcePermission, Boolean> known = new ConcurrentHashMap<>();
+
+    DecisionCache(AuthorizationState state, KafkaPrincipal who) {
+        this.state = state;
+        this.who = who;
+    }
+
+    /// Whether the cache is still valid for `connection`. States are compared by identity, which is cheap.
+    @SuppressWarnings("ReferenceEquality")
+    boolean isValidFor(AuthorizationState now, ClientConnection connection) {
+        return state == now && who.equals(connection.principal());
+    }
+
+    boolean of(ResourcePermission ask, Predicate<ResourcePermission> decide) {
+        Boolean before = known.get(ask);
+        if (before != null) return before;
+        boolean decided = decide.test(ask);
+        if (known.size() >= MAX) known.clear();
+        known.put(ask, decided);
+        return decided;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.security.authorization;
+
+import org.jspecify.annotations.NullMarked;

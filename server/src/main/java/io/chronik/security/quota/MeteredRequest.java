@@ -1,0 +1,103 @@
+package io.chronik.security.quota;
+
+import io.chronik.security.quota.ThrottlingHandler.Quotas;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.ForwardedRequest;
+import io.chronik.server.net.IdentifiedConnection;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ProduceRequest;
+
+/// A request whose cost is charged to its client's quotas when it completes. If a quota is exceeded, the response
+/// carries the throttle time and the connection is paused. The response itself is not delayed.
+final class MeteredRequest extends ForwardedRequest {
+    private static final long HANDLING = -1;
+
+    private final IdentifiedConnection connection;
+    private final ClientQuotas limits;
+    private final Quotas quotas;
+    /// The time spent on the event loop, or [#HANDLING] while the handler is still running there.
+    private volatile long spentNs = HANDLING;
+    /// The time of the completed work off the event loop.
+    private final AtomicLong offLoopNs = new AtomicLong();
+    /// When the current work off the event loop started; 0 if there is none.
+    private volatile long offLoopSinceNs;
+
+    MeteredRequest(ClientRequest request, IdentifiedConnection connection, ClientQuotas limits, Quotas quotas) {
+        super(request);
+        this.connection = connection;
+        this.limits = limits;
+        this.quotas = quotas;
+    }
+
+    void onHandled() {
+        if (quotas.time() != null) spentNs = limits.nowNs() - receivedNs();
+    }
+
+    @Override
+    public void offLoop(Runnable work) {
+        super.offLoop(() -> {
+            if (quotas.time() == null || offLoopSinceNs != 0) {
+                work.run();
+                return;
+            }
+            long sinceNs = limits.nowNs();
+            offLoopSinceNs = sinceNs;
+            work.run();
+            offLoopSinceNs = 0;
+            offLoopNs.addAndGet(limits.nowNs() - sinceNs);
+        });
+    }
+
+    @Override
+    public void reply(AbstractResponse response) {
+        // The response can already carry a throttle time from the controller's mutation quota.
+        long waitMs = Math.max(response.throttleTimeMs(), Math.max(waitForBytes(response), waitForTime()));
+        if (waitMs > 0) {
+            response.maybeSetThrottleTimeMs((int) Math.min(Integer.MAX_VALUE, waitMs));
+            connection.pause(waitMs);
+        }
+        super.reply(response);
+    }
+
+    @Override
+    public void replyNothing() {
+        long waitMs = waitForProduced();
+        if (waitMs > 0) connection.pause(waitMs);
+        super.replyNothing();
+    }
+
+    private long waitForBytes(AbstractResponse response) {
+        if (quotas.fetch() != null && response instanceof FetchResponse fetched) {
+            long bytes = fetched.data().responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .mapToLong(FetchResponse::recordsSize)
+                    .sum();
+            return limits.take(quotas.fetch(), (double) bytes);
+        }
+        return waitForProduced();
+    }
+
+    private long waitForProduced() {
+        return quotas.produce() != null && body() instanceof ProduceRequest
+                ? limits.take(quotas.produce(), bytes())
+                : 0;
+    }
+
+    /// `request_percentage` is in percent of one thread's time, so 10 ms cost one unit.
+    private long waitForTime() {
+        if (quotas.time() == null) return 0;
+        long ns = spentNs == HANDLING ? limits.nowNs() - receivedNs() : spentNs;
+        long sinceNs = offLoopSinceNs;
+        ns += offLoopNs.get() + (sinceNs == 0 ? 0 : limits.nowNs() - sinceNs);
+        return limits.take(quotas.time(), ns / 1e7);
+    }
+
+    @Override
+    public void fail(Throwable failure) {
+        long waitMs = Math.max(waitForProduced(), waitForTime());
+        if (waitMs > 0) connection.pause(waitMs);
+        super.fail(failure);
+    }
+}

@@ -1,0 +1,94 @@
+package io.chronik.security.quota;
+
+import io.chronik.metadata.security.QuotaKind;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.IdentifiedConnection;
+import io.chronik.server.net.RequestHandler;
+import io.chronik.server.quota.QuotaTable;
+import io.chronik.server.quota.QuotaTable.Quota;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the client quotas to the requests of one connection. Runs on the connection's event loop.
+final class ThrottlingHandler implements RequestHandler {
+    private final ClientQuotas limits;
+    private final IdentifiedConnection connection;
+    private final RequestHandler requests;
+    private Quotas known = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);
+
+    /// The quotas that apply to a client, cached until the table, the principal or the client id changes.
+    record Quotas(
+            QuotaTable table,
+            KafkaPrincipal principal,
+            String client,
+            @Nullable Quota produce,
+            @Nullable Quota fetch,
+            @Nullable Quota time) {
+        static Quotas of(QuotaTable table, KafkaPrincipal principal, String client) {
+            String user = principal.getName();
+            return new Quotas(
+                    table,
+                    principal,
+                    client,
+                    table.find(QuotaKind.PRODUCE, user, client),
+                    table.find(QuotaKind.FETCH, user, client),
+                    table.find(QuotaKind.REQUEST, user, client));
+        }
+    }
+
+    ThrottlingHandler(ClientQuotas limits, IdentifiedConnection connection, RequestHandler requests) {
+        this.limits = limits;
+        this.connection = connection;
+        this.requests = requests;
+    }
+
+    @Override
+    public boolean serves(ApiKeys api, short version) {
+        return requests.serves(api, version);
+    }
+
+    @Override
+    public boolean isOpen() {
+        return requests.isOpen();
+    }
+
+    @Override
+    public String refusal() {
+        return requests.refusal();
+    }
+
+    @Override
+    public void handle(ClientRequest request) {
+        if (limits.table() == QuotaTable.EMPTY) {
+            requests.handle(request);
+            return;
+        }
+        Quotas quotas = quotas(request);
+        MeteredRequest limited = new MeteredRequest(request, connection, limits, quotas);
+        if (quotas.fetch() != null && request.body() instanceof FetchRequest fetch) bound(fetch.data(), quotas.fetch());
+        requests.handle(limited);
+        limited.onHandled();
+    }
+
+    private Quotas quotas(ClientRequest request) {
+        QuotaTable table = limits.table();
+        KafkaPrincipal principal = request.connection().principal();
+        String clientId = request.header().clientId();
+        String client = clientId == null ? "" : clientId;
+        if (known.table() != table
+                || !known.client().equals(client)
+                || !known.principal().equals(principal)) {
+            known = Quotas.of(table, principal, client);
+        }
+        return known;
+    }
+
+    /// Caps the size of a fetch at the burst. Otherwise one large response could throttle a client beyond its
+    /// timeouts.
+    private void bound(FetchRequestData fetch, Quota quota) {
+        fetch.setMaxBytes((int) Math.min(fetch.maxBytes(), Math.max(1, limits.burst(quota))));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.security.quota;
+
+import org.jspecify.annotations.NullMarked;

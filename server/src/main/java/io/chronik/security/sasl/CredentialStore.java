@@ -1,0 +1,52 @@
+package io.chronik.security.sasl;
+
+import java.util.Optional;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.scram.ScramCredential;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+
+/// The cluster's current SCRAM credentials and delegation tokens. Thread-safe; never blocks.
+public interface CredentialStore {
+    Optional<ScramCredential> ofUser(ScramMechanism mechanism, String user);
+
+    /// The delegation token with this id, unless it has expired or was revoked.
+    Optional<Token> token(String id);
+
+    /// The most common iteration count among all users. Decoy credentials use it too.
+    int usualIterations(ScramMechanism mechanism);
+
+    /// A secret that is the same on all nodes and unknown to unauthenticated clients.
+    byte[] secret();
+
+    /// @param password the token's HMAC in Base64, which the client uses as its SCRAM password
+    /// @param expiresMs wall-clock time
+    record Token(KafkaPrincipal owner, String password, long expiresMs) {
+        @Override
+        public String toString() {
+            return "a token of " + owner;
+        }
+    }
+
+    /// A store without users or tokens.
+    CredentialStore NONE = new CredentialStore() {
+        @Override
+        public Optional<ScramCredential> ofUser(ScramMechanism mechanism, String user) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<Token> token(String id) {
+            return Optional.empty();
+        }
+
+        @Override
+        public int usualIterations(ScramMechanism mechanism) {
+            return mechanism.minIterations();
+        }
+
+        @Override
+        public byte[] secret() {
+            return new byte[] {0};
+        }
+    };
+}

@@ -1,0 +1,117 @@
+package io.chronik.security.sasl;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.chronik.server.config.SaslConfig;
+import io.chronik.server.config.SaslConfig.Bearer;
+import io.chronik.server.tls.InvalidKeysException;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+
+/// A node's SASL authentication. It creates a [SaslAuthenticator] for each listener, and verifies the passwords
+/// of HTTP and console users. Thread-safe.
+public final class NodeAuthenticator implements AutoCloseable {
+    private static final int KEY_BYTES = 32;
+    private static final long PATIENCE_MS = 10_000;
+
+    private final CredentialStore credentials;
+    private final DecoyCredentials decoys;
+    private final AuthenticationMeter meter;
+    private final AuthenticationThreads threads = new AuthenticationThreads();
+    private final byte[] passwordKey = new byte[KEY_BYTES];
+    private final List<SaslAuthenticator> listeners = new CopyOnWriteArrayList<>();
+
+    /// The verifiers of the listeners whose JAAS configuration defines PLAIN users.
+    private final List<PasswordVerifier> ofSettings = new CopyOnWriteArrayList<>();
+
+    /// `stillCounts` until the user is deleted or gets another password.
+    public record SignedIn(KafkaPrincipal principal, BooleanSupplier stillCounts) {}
+
+    public NodeAuthenticator(CredentialStore credentials, AuthenticationMeter meter) {
+        this.credentials = credentials;
+        this.decoys = new DecoyCredentials(credentials);
+        this.meter = meter;
+        new SecureRandom().nextBytes(passwordKey);
+    }
+
+    /// Reads the local files that `config` names, so that a mistake fails the node's start. Blocks on the disk.
+    public static void checkFiles(SaslConfig config) throws InvalidKeysException {
+        Bearer bearer = config.bearer();
+        if (bearer != null) new KeyAddress(bearer.keys(), bearer.keysTls()).checkFiles();
+    }
+
+    /// Creates the authenticator of one listener. If `required` is false, clients may also stay unauthenticated.
+    public SaslAuthenticator of(SaslConfig config, boolean required) {
+        Map<String, SaslMechanism> mechanisms = new LinkedHashMap<>();
+        for (String name : config.mechanisms()) mechanisms.put(name, mechanism(name, config));
+        SaslAuthenticator login =
+                new SaslAuthenticator(new SaslPolicy(config, mechanisms, PATIENCE_MS, required), threads, meter);
+        listeners.add(login);
+        return login;
+    }
+
+    private SaslMechanism mechanism(String name, SaslConfig config) {
+        ScramMechanism scram = ScramMechanism.forMechanismName(name);
+        if (scram != null) return new ScramSaslMechanism(scram, credentials, decoys, threads);
+        Bearer bearer = config.bearer();
+        if (bearer != null && name.equals(OAuthBearerLoginModule.OAUTHBEARER_MECHANISM)) return bearer(bearer);
+        PasswordVerifier passwords =
+                new PasswordVerifier(config.plainUsers(), credentials, decoys, threads, passwordKey);
+        if (!config.plainUsers().isEmpty()) ofSettings.add(passwords);
+        return new PlainMechanism(passwords);
+    }
+
+    /// Whose name and password these are; for HTTP, where there is no SASL. May take some milliseconds.
+    public Optional<KafkaPrincipal> byPassword(String user, String password) {
+        return new PasswordVerifier(Map.of(), credentials, decoys, threads, passwordKey)
+                .check(user, password)
+                .map(AuthenticatedUser::principal);
+    }
+
+    /// The same for a session of the console, and for the users of all listeners.
+    public Optional<SignedIn> signIn(String user, String password) {
+        List<ByteBuffer> keys = storedKeys(user);
+        return byPassword(user, password)
+                .or(() -> ofSettings.stream()
+                        .flatMap(known -> known.check(user, password).stream())
+                        .map(AuthenticatedUser::principal)
+                        .findFirst())
+                .map(principal -> new SignedIn(principal, () -> keys.equals(storedKeys(user))));
+    }
+
+    private List<ByteBuffer> storedKeys(String user) {
+        return Stream.of(ScramMechanism.values())
+                .flatMap(mechanism -> credentials.ofUser(mechanism, user).stream())
+                .map(credential -> ByteBuffer.wrap(credential.storedKey()))
+                .toList();
+    }
+
+    private static SaslMechanism bearer(Bearer bearer) {
+        TokenKeys keys = new TokenKeys(
+                new KeyAddress(bearer.keys(), bearer.keysTls()),
+                new TokenKeys.Pauses(bearer.refreshMs(), bearer.retryMs(), bearer.maxRetryMs()),
+                () -> NANOSECONDS.toMillis(System.nanoTime()));
+        return new OAuthBearerMechanism(new BearerTokens(bearer, keys), System::currentTimeMillis);
+    }
+
+    /// Closes the connections of users and tokens that have been deleted.
+    public void onCredentialsChanged() {
+        listeners.forEach(SaslAuthenticator::onCredentialsChanged);
+    }
+
+    /// Call this after the connections have been closed.
+    @Override
+    public void close() {
+        threads.close();
+    }
+}

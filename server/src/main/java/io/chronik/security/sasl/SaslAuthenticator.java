@@ -1,0 +1,83 @@
+package io.chronik.security.sasl;
+
+import io.chronik.server.net.IdentifiedConnection;
+import io.chronik.server.net.LogGate;
+import io.chronik.server.net.Login;
+import io.chronik.server.net.RequestHandler;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// SASL authentication on one listener. It gives each connection a [SaslConnectionHandler], and logs and counts
+/// the outcomes. Thread-safe.
+public final class SaslAuthenticator implements Login {
+    private static final LogGate REFUSED = new LogGate(LoggerFactory.getLogger(SaslAuthenticator.class), Level.WARN);
+    private static final LogGate FAILED = new LogGate(LoggerFactory.getLogger(SaslAuthenticator.class), Level.ERROR);
+
+    private final SaslPolicy rules;
+    private final AuthenticationThreads threads;
+    private final AuthenticationMeter meter;
+    private final Set<SaslConnectionHandler> loggedIn = ConcurrentHashMap.newKeySet();
+
+    SaslAuthenticator(SaslPolicy rules, AuthenticationThreads threads, AuthenticationMeter meter) {
+        this.rules = rules;
+        this.threads = threads;
+        this.meter = meter;
+    }
+
+    @Override
+    public RequestHandler before(IdentifiedConnection connection, RequestHandler requests) {
+        return new SaslConnectionHandler(connection, requests, rules, this);
+    }
+
+    /// Closes the connections of users and tokens that have been deleted.
+    public void onCredentialsChanged() {
+        loggedIn.forEach(SaslConnectionHandler::endIfGone);
+    }
+
+    void compute(Runnable step) {
+        threads.start(step);
+    }
+
+    /// Checks the user again, because it may have been deleted since its credentials were read.
+    void onAccepted(SaslConnectionHandler stage, IdentifiedConnection connection, String mechanism) {
+        meter.onAuthentication(connection.client().listener(), mechanism, true);
+        loggedIn.add(stage);
+        stage.endIfGone();
+    }
+
+    void onClosed(SaslConnectionHandler stage) {
+        loggedIn.remove(stage);
+    }
+
+    /// `claimed` is untrusted input from the client.
+    void onRefused(IdentifiedConnection connection, String mechanism, String claimed, String cause) {
+        String known = rules.mechanisms().containsKey(mechanism) ? mechanism : "other";
+        meter.onAuthentication(connection.client().listener(), known, false);
+        log(connection, mechanism, claimed, cause, "authentication failed");
+    }
+
+    /// Logs an internal error, and returns the reason to give for the failed authentication.
+    static String onFailed(Throwable failure) {
+        FAILED.line().setCause(failure).log("internal error during authentication");
+        return "internal error";
+    }
+
+    /// An authenticated session has expired, or its user has been deleted.
+    void onEnded(IdentifiedConnection connection, SaslSession session, String cause) {
+        String user = session.user().principal().getName();
+        log(connection, session.mechanism(), user, cause, "SASL session ended; closing the connection");
+    }
+
+    private static void log(
+            IdentifiedConnection connection, String mechanism, String user, String cause, String message) {
+        var line = REFUSED.line()
+                .addKeyValue("reason", cause)
+                .addKeyValue("listener", connection.client().listener())
+                .addKeyValue("peer", connection.client().peer().getHostAddress());
+        if (!mechanism.isEmpty()) line = line.addKeyValue("mechanism", mechanism);
+        if (!user.isEmpty()) line = line.addKeyValue("user", user);
+        line.log(message);
+    }
+}

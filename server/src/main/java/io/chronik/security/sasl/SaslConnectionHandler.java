@@ -1,0 +1,284 @@
+package io.chronik.security.sasl;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.chronik.server.net.ClientConnection.CloseEvent;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.IdentifiedConnection;
+import io.chronik.server.net.Login;
+import io.chronik.server.net.RequestHandler;
+import java.util.ArrayList;
+import org.apache.kafka.common.errors.IllegalSaslStateException;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.SaslAuthenticateRequest;
+import org.apache.kafka.common.requests.SaslAuthenticateResponse;
+import org.apache.kafka.common.requests.SaslHandshakeRequest;
+import org.apache.kafka.common.requests.SaslHandshakeResponse;
+import org.jspecify.annotations.Nullable;
+
+/// The SASL state machine of one connection. It passes requests on only once the client has authenticated. Runs on
+/// the connection's event loop, except for the steps of the [SaslExchange].
+///
+///     SaslHandshake ─▶ SaslAuthenticate, as often as the mechanism needs ─▶ requests ─▶ SaslHandshake ...
+///
+/// After a SaslHandshake v0, both sides send raw SASL tokens without Kafka headers. Nothing is read from the
+/// connection while a message is being evaluated. A failure is reported after a delay, and closes the connection.
+final class SaslConnectionHandler implements RequestHandler {
+    /// An authentication in progress.
+    private record Attempt(SaslMechanism mechanism, SaslExchange exchange, long beganNs) {}
+
+    /// Sends the result of a step, either in a SaslAuthenticate response or as a raw token.
+    private interface Responder {
+        void accepted(byte[] message, long lifetimeMs);
+
+        void refused(String told);
+    }
+
+    private final IdentifiedConnection connection;
+    private final RequestHandler requests;
+    private final SaslPolicy rules;
+    private final SaslAuthenticator login;
+
+    private @Nullable Attempt attempt;
+    private volatile @Nullable SaslSession session;
+    private @Nullable CloseEvent deadline;
+    /// Set while a step is evaluated or a failure is delayed. The timeout does not fire then, because the client is
+    /// waiting for the node.
+    private boolean busy;
+
+    private volatile boolean closed;
+
+    SaslConnectionHandler(
+            IdentifiedConnection connection, RequestHandler requests, SaslPolicy rules, SaslAuthenticator login) {
+        this.connection = connection;
+        this.requests = requests;
+        this.rules = rules;
+        this.login = login;
+        connection.client().onClose(this::onClosed);
+        if (rules.required()) {
+            connection.limitFrames(rules.config().maxMessageBytes());
+            startClock();
+        }
+    }
+
+    @Override
+    public boolean serves(ApiKeys api, short version) {
+        boolean known = requests.serves(api, version);
+        return known && (isOpen() || attempt != null || Login.has(api));
+    }
+
+    @Override
+    public String refusal() {
+        return isOpen() || attempt != null ? requests.refusal() : "request before authentication";
+    }
+
+    @Override
+    public boolean isOpen() {
+        return attempt == null && (session != null || !rules.required());
+    }
+
+    @Override
+    public void handle(ClientRequest request) {
+        SaslSession now = session;
+        if (attempt != null) {
+            if (request.body() instanceof SaslAuthenticateRequest message) onMessage(request, message);
+            else refuseOutOfTurn(request, "unexpected request during SASL authentication");
+        } else if (request.body() instanceof SaslHandshakeRequest handshake
+                && (now == null || now.mayReauthenticate(request.receivedNs()))) {
+            onHandshake(request, handshake);
+        } else if (now != null && now.isExpired(request.receivedNs())) {
+            login.onEnded(connection, now, "the session expired and the client did not re-authenticate");
+            request.close("SASL session expired");
+        } else if (isOpen() || request.body() instanceof ApiVersionsRequest) {
+            requests.handle(request);
+        } else {
+            refuseOutOfTurn(request, "SaslAuthenticate without SaslHandshake");
+        }
+    }
+
+    private void refuseOutOfTurn(ClientRequest request, String cause) {
+        login.onRefused(connection, "", "", cause);
+        request.fail(new IllegalSaslStateException(cause));
+        connection.finish();
+    }
+
+    private void onHandshake(ClientRequest request, SaslHandshakeRequest handshake) {
+        String wanted = handshake.data().mechanism();
+        SaslMechanism mechanism = rules.mechanism(wanted);
+        SaslHandshakeResponseData answer = new SaslHandshakeResponseData()
+                .setMechanisms(new ArrayList<>(rules.config().mechanisms()));
+        if (mechanism == null) {
+            answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
+            refuse(
+                    wanted,
+                    "",
+                    "the mechanism is not enabled on this listener",
+                    0,
+                    () -> request.reply(new SaslHandshakeResponse(answer)));
+            return;
+        }
+        attempt = new Attempt(mechanism, mechanism.begin(), request.receivedNs());
+        if (session == null) connection.limitFrames(rules.config().maxMessageBytes());
+        startClock();
+        if (request.header().apiVersion() == 0) connection.takeTokens(this::onToken);
+        request.reply(new SaslHandshakeResponse(answer));
+    }
+
+    private void onMessage(ClientRequest request, SaslAuthenticateRequest message) {
+        evaluate(message.data().authBytes(), new Responder() {
+            @Override
+            public void accepted(byte[] answer, long lifetimeMs) {
+                request.reply(new SaslAuthenticateResponse(
+                        new SaslAuthenticateResponseData().setAuthBytes(answer).setSessionLifetimeMs(lifetimeMs)));
+            }
+
+            @Override
+            public void refused(String told) {
+                request.reply(new SaslAuthenticateResponse(new SaslAuthenticateResponseData()
+                        .setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
+                        .setErrorMessage(told)));
+            }
+        });
+    }
+
+    /// A client that sends raw tokens gets no error message. Its connection is just closed.
+    private void onToken(byte[] token) {
+        evaluate(token, new Responder() {
+            @Override
+            public void accepted(byte[] answer, long lifetimeMs) {
+                connection.sendToken(answer);
+            }
+
+            @Override
+            public void refused(String told) {}
+        });
+    }
+
+    private void evaluate(byte[] message, Responder answer) {
+        Attempt current = attempt;
+        if (current == null) throw new IllegalStateException("no authentication is in progress");
+        busy = true;
+        connection.hold(true);
+        long beganNs = System.nanoTime();
+        login.compute(() -> {
+            if (closed) return;
+            SaslStep step = next(current.exchange(), message);
+            connection.client().eventLoop().execute(() -> {
+                onStep(current, step, answer, NANOSECONDS.toMillis(System.nanoTime() - beganNs));
+            });
+        });
+    }
+
+    /// Always returns a step, because the client would otherwise wait forever.
+    private static SaslStep next(SaslExchange exchange, byte[] message) {
+        try {
+            return exchange.next(message);
+        } catch (RuntimeException | Error failure) {
+            return new SaslStep.Rejected(
+                    "", SaslAuthenticator.onFailed(failure), "Authentication failed: internal error");
+        }
+    }
+
+    private void onStep(Attempt current, SaslStep step, Responder answer, long tookMs) {
+        switch (step) {
+            case SaslStep.Challenge(byte[] message) -> {
+                answer.accepted(message, 0);
+                goOn();
+            }
+            case SaslStep.Accepted(AuthenticatedUser user, byte[] message) ->
+                onAccepted(current, user, message, answer, tookMs);
+            case SaslStep.Rejected(String claimed, String cause, String told) ->
+                refuse(current.mechanism().name(), claimed, cause, tookMs, () -> answer.refused(told));
+        }
+    }
+
+    private void onAccepted(Attempt current, AuthenticatedUser user, byte[] message, Responder answer, long tookMs) {
+        String mechanism = current.mechanism().name();
+        String claimed = user.principal().getName();
+        SaslSession before = session;
+        if (before != null && !before.user().principal().equals(user.principal())) {
+            refuse(
+                    mechanism,
+                    claimed,
+                    "re-authentication as a different user",
+                    tookMs,
+                    () -> answer.refused("Authentication failed: the user cannot change on a connection"));
+            return;
+        }
+        if (before != null && !before.mechanism().equals(mechanism)) {
+            refuse(
+                    mechanism,
+                    claimed,
+                    "re-authentication with a different mechanism",
+                    tookMs,
+                    () -> answer.refused("Authentication failed: the mechanism cannot change on a connection"));
+            return;
+        }
+        long lifetimeMs = user.lifetimeMs(System.currentTimeMillis(), rules.maxSessionMs(mechanism));
+        long expiresNs = System.nanoTime() + MILLISECONDS.toNanos(lifetimeMs);
+        session = new SaslSession(mechanism, user, lifetimeMs > 0, expiresNs, before != null, current.beganNs());
+        attempt = null;
+        stopClock();
+        connection.takeTokens(null);
+        connection.limitFrames(Integer.MAX_VALUE);
+        connection.identify(user.principal());
+        login.onAccepted(this, connection, mechanism);
+        answer.accepted(message, lifetimeMs);
+        goOn();
+    }
+
+    private void goOn() {
+        busy = false;
+        connection.hold(false);
+    }
+
+    /// Stops reading, runs `answer` after the failure delay, and closes the connection.
+    private void refuse(String mechanism, String claimed, String cause, long tookMs, Runnable answer) {
+        login.onRefused(connection, mechanism, claimed, cause);
+        busy = true;
+        connection.hold(true);
+        CloseEvent _ = connection.after(rules.failureDelayMs(tookMs), () -> {
+            answer.run();
+            connection.finish();
+        });
+    }
+
+    private void startClock() {
+        stopClock();
+        deadline = connection.after(rules.timeoutMs(), this::onLate);
+    }
+
+    private void stopClock() {
+        if (deadline != null) deadline.cancel();
+        deadline = null;
+    }
+
+    private void onLate() {
+        if (busy) {
+            startClock();
+            return;
+        }
+        Attempt current = attempt;
+        login.onRefused(connection, current == null ? "" : current.mechanism().name(), "", "authentication timed out");
+        connection.finish();
+    }
+
+    private void onClosed() {
+        closed = true;
+        stopClock();
+        login.onClosed(this);
+    }
+
+    /// Closes the connection if its user or token has been deleted. Thread-safe.
+    void endIfGone() {
+        SaslSession now = session;
+        if (now == null || now.user().stillExists().getAsBoolean()) return;
+        login.onEnded(connection, now, "the user or token was deleted");
+        connection.client().eventLoop().execute(connection::close);
+    }
+}

@@ -1,0 +1,52 @@
+package io.chronik.server.authorization;
+
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/// An operation on a kind of resource. Who may do `orOnCluster` on the whole cluster needs no right on single
+/// resources.
+public record Permission(
+        ResourceType type, AclOperation operation, @Nullable AclOperation orOnCluster) {
+    public static Permission of(ResourceType type, AclOperation operation) {
+        return new Permission(type, operation, null);
+    }
+
+    public static Permission ofCluster(AclOperation operation) {
+        return of(ResourceType.CLUSTER, operation);
+    }
+
+    public Permission orOnCluster(AclOperation wider) {
+        return new Permission(type, operation, wider);
+    }
+
+    /// This right on one resource.
+    public ResourcePermission on(String name) {
+        return new ResourcePermission(this, name);
+    }
+
+    /// This right on the one resource of its kind.
+    public ResourcePermission onCluster() {
+        return on(Resource.CLUSTER_NAME);
+    }
+
+    /// What a client is told that does not have it.
+    public Errors deniedError() {
+        return switch (type) {
+            case TOPIC -> Errors.TOPIC_AUTHORIZATION_FAILED;
+            case GROUP -> Errors.GROUP_AUTHORIZATION_FAILED;
+            case TRANSACTIONAL_ID -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
+            case DELEGATION_TOKEN, USER -> Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED;
+            case CLUSTER -> Errors.CLUSTER_AUTHORIZATION_FAILED;
+            case UNKNOWN, ANY -> throw new IllegalStateException("no kind of resource: " + type);
+        };
+    }
+
+    @Override
+    public String toString() {
+        String alone = operation + " " + type;
+        return orOnCluster == null ? alone : alone + " or " + orOnCluster + " CLUSTER";
+    }
+}

@@ -1,0 +1,90 @@
+package io.chronik.server.authorization.core;
+
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.config.ConfigChange;
+import io.chronik.metadata.config.ConfigKey;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.AlterConfigs;
+import io.chronik.metadata.controller.ConfigMessages.Wanted;
+import io.chronik.server.authorization.AdminChange;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+/// [Changes][AdminChange] of configs, feature levels, nodes and voters.
+final class ClusterChanges {
+    private static final ConfigCatalog CATALOG = new KafkaConfigCatalog();
+
+    private ClusterChanges() {}
+
+    static Stream<AdminChange> configs(AlterConfigsRequestData request, AlterConfigsResponseData response) {
+        Map<ConfigResource, Short> errors = new HashMap<>();
+        response.responses()
+                .forEach(one -> errors.put(resource(one.resourceType(), one.resourceName()), one.errorCode()));
+        return configs(AlterConfigs.REPLACING.wanted(request), errors);
+    }
+
+    static Stream<AdminChange> configs(
+            IncrementalAlterConfigsRequestData request, IncrementalAlterConfigsResponseData response) {
+        Map<ConfigResource, Short> errors = new HashMap<>();
+        response.responses()
+                .forEach(one -> errors.put(resource(one.resourceType(), one.resourceName()), one.errorCode()));
+        return configs(AlterConfigs.INCREMENTAL.wanted(request), errors);
+    }
+
+    private static ConfigResource resource(byte type, String name) {
+        return new ConfigResource(ConfigResource.Type.forId(type), name);
+    }
+
+    /// AlterConfigs also resets the configs that it does not name, which gets a line of its own.
+    private static Stream<AdminChange> configs(List<Wanted> all, Map<ConfigResource, Short> errors) {
+        return all.stream().flatMap(wanted -> {
+            ConfigResource resource = wanted.resource();
+            short error = errors.getOrDefault(resource, Errors.UNKNOWN_SERVER_ERROR.code());
+            Stream<AdminChange> changes = wanted.changes().stream()
+                    .map(change -> on(resource, "config changed", error)
+                            .with("config", change.name())
+                            .with("operation", change.operation())
+                            .with("value", shownValue(resource.type(), change)));
+            return wanted.replaceAll()
+                    ? Stream.concat(Stream.of(on(resource, "configs replaced", error)), changes)
+                    : changes;
+        });
+    }
+
+    private static AdminChange on(ConfigResource resource, String what, short error) {
+        return AdminChange.of(what, error).with("on", resource.type()).with("name", resource.name());
+    }
+
+    /// A config that the catalog does not know could be a secret too.
+    private static String shownValue(ConfigResource.Type type, ConfigChange change) {
+        String value = change.value();
+        if (value == null) return "";
+        boolean isSecret = type != ConfigResource.Type.BROKER_LOGGER
+                && CATALOG.find(type, change.name()).map(ConfigKey::sensitive).orElse(true);
+        return isSecret ? "[hidden]" : value;
+    }
+
+    static Stream<AdminChange> features(UpdateFeaturesRequestData request, UpdateFeaturesResponseData response) {
+        return request.featureUpdates().stream().map(update -> {
+            var result = response.results().find(update.feature());
+            boolean isOwn = result != null && response.errorCode() == Errors.NONE.code();
+            return AdminChange.of("feature updated", isOwn ? result.errorCode() : response.errorCode())
+                    .with("feature", update.feature())
+                    .with("version", update.maxVersionLevel());
+        });
+    }
+
+    static Stream<AdminChange> node(String what, int nodeId, short errorCode) {
+        return Stream.of(AdminChange.of(what, errorCode).with("node", nodeId));
+    }
+}

@@ -1,0 +1,115 @@
+package io.chronik.server.authorization.core;
+
+import static io.chronik.server.authorization.PermissionCheck.concat;
+import static io.chronik.server.authorization.core.RecordAuthorization.each;
+
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.authorization.PermissionCheck;
+import io.chronik.server.authorization.ResourcePermission;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/// The permissions that describing and altering configs require: on the topic or group for their configs, and on
+/// the cluster for all others.
+final class ConfigAuthorization {
+    private static final List<Permission> DESCRIBE = on(AclOperation.DESCRIBE_CONFIGS);
+    private static final List<Permission> ALTER = on(AclOperation.ALTER_CONFIGS);
+
+    private ConfigAuthorization() {}
+
+    private static List<Permission> on(AclOperation operation) {
+        return Stream.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.CLUSTER)
+                .map(type -> Permission.of(type, operation))
+                .toList();
+    }
+
+    static Stream<ApiAuthorization<?, ?>> all() {
+        return Stream.of(
+                describe(),
+                alter(),
+                alterSome(),
+                ClusterAuthorization.needing(AclOperation.DESCRIBE_CONFIGS, ApiKeys.LIST_CONFIG_RESOURCES));
+    }
+
+    /// Null for an unknown resource type, which the handler rejects.
+    private static @Nullable ResourcePermission ask(List<Permission> rights, byte type, String name) {
+        return switch (ConfigResource.Type.forId(type)) {
+            case TOPIC -> rights.get(0).on(name);
+            case GROUP -> rights.get(1).on(name);
+            case BROKER, BROKER_LOGGER, CLIENT_METRICS -> rights.get(2).onCluster();
+            case UNKNOWN -> null;
+        };
+    }
+
+    private static ApiAuthorization<DescribeConfigsRequestData, DescribeConfigsResponseData> describe() {
+        return ApiAuthorization.of(
+                ApiKeys.DESCRIBE_CONFIGS,
+                PermissionCheck.eachPart(
+                        DESCRIBE,
+                        DescribeConfigsRequestData::resources,
+                        (part, _) -> ask(DESCRIBE, part.resourceType(), part.resourceName()),
+                        false,
+                        (answer, refused) -> answer.setResults(concat(
+                                answer.results(),
+                                each(
+                                        refused,
+                                        (part, error) -> new DescribeConfigsResult()
+                                                .setErrorCode(error.code())
+                                                .setErrorMessage(error.message())
+                                                .setResourceType(part.resourceType())
+                                                .setResourceName(part.resourceName()))))));
+    }
+
+    private static ApiAuthorization<AlterConfigsRequestData, AlterConfigsResponseData> alter() {
+        return ApiAuthorization.changing(
+                ApiKeys.ALTER_CONFIGS,
+                PermissionCheck.eachPart(
+                        ALTER,
+                        AlterConfigsRequestData::resources,
+                        (part, _) -> ask(ALTER, part.resourceType(), part.resourceName()),
+                        false,
+                        (answer, refused) -> answer.setResponses(concat(
+                                answer.responses(),
+                                each(
+                                        refused,
+                                        (part, error) -> new AlterConfigsResponseData.AlterConfigsResourceResponse()
+                                                .setErrorCode(error.code())
+                                                .setErrorMessage(error.message())
+                                                .setResourceType(part.resourceType())
+                                                .setResourceName(part.resourceName()))))));
+    }
+
+    private static ApiAuthorization<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData>
+            alterSome() {
+        return ApiAuthorization.changing(
+                ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                PermissionCheck.eachPart(
+                        ALTER,
+                        IncrementalAlterConfigsRequestData::resources,
+                        (part, _) -> ask(ALTER, part.resourceType(), part.resourceName()),
+                        false,
+                        (answer, refused) -> answer.setResponses(concat(
+                                answer.responses(),
+                                each(
+                                        refused,
+                                        (part, error) ->
+                                                new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
+                                                        .setErrorCode(error.code())
+                                                        .setErrorMessage(error.message())
+                                                        .setResourceType(part.resourceType())
+                                                        .setResourceName(part.resourceName()))))));
+    }
+}

@@ -1,0 +1,166 @@
+package io.chronik.server.authorization.core;
+
+import static io.chronik.server.authorization.PermissionCheck.concat;
+import static io.chronik.server.authorization.core.RecordAuthorization.each;
+
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.AuthorizedRequest;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.authorization.PermissionCheck;
+import io.chronik.server.authorization.PermissionCheck.Rejected;
+import io.chronik.server.authorization.Requirement;
+import io.chronik.server.authorization.Requirement.WhenDenied;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/// The permissions that creating topics, adding partitions and deleting topics require.
+final class TopicAuthorization {
+    private static final Permission CREATE =
+            Permission.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
+    private static final Permission DESCRIBE_CONFIGS = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE_CONFIGS);
+    private static final Permission DELETE =
+            Permission.of(ResourceType.TOPIC, AclOperation.DELETE).orOnCluster(AclOperation.DELETE);
+    private static final Permission DESCRIBE =
+            Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE).orOnCluster(AclOperation.DELETE);
+    private static final Permission DELETE_ANY = Permission.ofCluster(AclOperation.DELETE);
+    private static final Permission ALTER = Permission.of(ResourceType.TOPIC, AclOperation.ALTER);
+
+    private TopicAuthorization() {}
+
+    static Stream<ApiAuthorization<?, ?>> all() {
+        return Stream.of(create(), delete(), createPartitions());
+    }
+
+    private static ApiAuthorization<CreateTopicsRequestData, CreateTopicsResponseData> create() {
+        return ApiAuthorization.changing(
+                ApiKeys.CREATE_TOPICS,
+                PermissionCheck.eachPart(
+                        List.of(CREATE),
+                        CreateTopicsRequestData::topics,
+                        (topic, passage) ->
+                                // The controller rejects both cases for every client.
+                                topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)
+                                                || passage.data()
+                                                                .topics()
+                                                                .findAll(topic.name())
+                                                                .size()
+                                                        > 1
+                                        ? null
+                                        : CREATE.on(topic.name()),
+                        false,
+                        (answer, refused) -> answer.topics()
+                                .addAll(each(
+                                        refused,
+                                        (topic, error) -> new CreatableTopicResult()
+                                                .setName(topic.name())
+                                                .setErrorCode(error.code())
+                                                .setErrorMessage("Authorization failed.")))),
+                new PermissionCheck<>(
+                        List.of(new Requirement(DESCRIBE_CONFIGS, WhenDenied.OMIT)),
+                        passage -> passage.editResponse(answer -> answer.topics().stream()
+                                .filter(topic -> topic.errorCode() == Errors.NONE.code())
+                                .filter(topic -> !passage.permissions().isAllowed(DESCRIBE_CONFIGS.on(topic.name())))
+                                .forEach(
+                                        topic -> topic.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
+                                                .setNumPartitions(-1)
+                                                .setReplicationFactor((short) -1)
+                                                .setConfigs(List.of())))));
+    }
+
+    /// Without DESCRIBE, a client learns neither whether a name exists nor which name belongs to an id.
+    ///
+    /// The controller can know a topic before this node does. So a topic that is unknown here is forwarded only for
+    /// a client that would be allowed to delete it.
+    private static ApiAuthorization<DeleteTopicsRequestData, DeleteTopicsResponseData> delete() {
+        List<Requirement> needs = List.of(
+                new Requirement(DELETE, WhenDenied.REJECT_PART), new Requirement(DESCRIBE, WhenDenied.REJECT_PART));
+        return ApiAuthorization.changing(
+                ApiKeys.DELETE_TOPICS,
+                PermissionCheck.eachPartChecked(
+                        List.of(DELETE),
+                        DeleteTopicsRequestData::topicNames,
+                        TopicAuthorization::checkDeletionByName,
+                        false,
+                        (answer, refused) -> answer.responses()
+                                .addAll(each(refused, (name, error) -> rejected(name, Uuid.ZERO_UUID, error)))),
+                new PermissionCheck<>(needs, passage -> {
+                    List<DeleteTopicState> all = passage.data().topics();
+                    List<Rejected<DeleteTopicState>> refused =
+                            PermissionCheck.removeFailing(all, TopicAuthorization::checkDeletion, passage);
+                    if (refused.isEmpty()) return;
+                    List<DeletableTopicResult> results = each(
+                            refused, (topic, error) -> rejected(shownName(topic, passage), topic.topicId(), error));
+                    passage.editResponse(answer -> answer.responses().addAll(results));
+                    passage.restoreOnFailure(() -> refused.forEach(one -> all.add(one.part())));
+                    if (all.isEmpty()) passage.skipHandler();
+                }));
+    }
+
+    private static Errors checkDeletion(DeleteTopicState topic, AuthorizedRequest<?, ?> passage) {
+        boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
+        // Both a name and an id, or neither: the controller rejects it as invalid.
+        if (byId == (topic.name() != null)) return Errors.NONE;
+        if (!byId) return checkDeletionByName(topic.name(), passage);
+        String name = passage.topics().topicName(topic.topicId());
+        if (name != null) return passage.check(DELETE.on(name));
+        return passage.permissions().isAllowed(DELETE_ANY.onCluster()) ? Errors.NONE : Errors.UNKNOWN_TOPIC_ID;
+    }
+
+    private static Errors checkDeletionByName(String name, AuthorizedRequest<?, ?> passage) {
+        if (!passage.permissions().isAllowed(DESCRIBE.on(name))) {
+            Errors error = passage.check(DESCRIBE.on(name));
+            if (error != Errors.NONE) return error;
+        }
+        return passage.topics().hasTopic(name) || passage.permissions().isAllowed(DELETE.on(name))
+                ? passage.check(DELETE.on(name))
+                : Errors.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+
+    private static @Nullable String shownName(DeleteTopicState topic, AuthorizedRequest<?, ?> passage) {
+        if (topic.name() != null) return topic.name();
+        String name = passage.topics().topicName(topic.topicId());
+        return name != null && passage.permissions().isAllowed(DESCRIBE.on(name)) ? name : null;
+    }
+
+    private static DeletableTopicResult rejected(@Nullable String name, Uuid id, Errors error) {
+        return new DeletableTopicResult()
+                .setName(name)
+                .setTopicId(id)
+                .setErrorCode(error.code())
+                .setErrorMessage(error.message());
+    }
+
+    private static ApiAuthorization<CreatePartitionsRequestData, CreatePartitionsResponseData> createPartitions() {
+        return ApiAuthorization.changing(
+                ApiKeys.CREATE_PARTITIONS,
+                PermissionCheck.eachPart(
+                        ALTER,
+                        CreatePartitionsRequestData::topics,
+                        CreatePartitionsTopic::name,
+                        (answer, refused) -> answer.setResults(concat(
+                                answer.results(),
+                                each(
+                                        refused,
+                                        (topic, error) -> new CreatePartitionsTopicResult()
+                                                .setName(topic.name())
+                                                .setErrorCode(error.code()))))));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.authorization.core;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,14 @@
+package io.chronik.server.tls;
+
+import java.time.Instant;
+
+/// Records when the certificates that a node presents expire. Called on any thread.
+@FunctionalInterface
+public interface CertificateMeter {
+    /// Records nothing.
+    CertificateMeter NONE = (_, _) -> {};
+
+    /// `shownBy` is a listener's name, or `node` for the certificate from the cluster's settings. Replaces the
+    /// previous value for that name.
+    void onCertificate(String shownBy, Instant ends);
+}

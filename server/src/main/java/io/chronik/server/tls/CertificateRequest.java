@@ -1,0 +1,51 @@
+package io.chronik.server.tls;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.security.KeyPair;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.ExtensionsGenerator;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
+
+/// Builds a node's certificate signing request (PKCS #10) from its key, its [NodeUri] and its host names. Bouncy
+/// Castle is loaded only when a request is built.
+final class CertificateRequest {
+    private CertificateRequest() {}
+
+    /// Returns PEM text. `hosts` are DNS names and IP addresses.
+    static String of(KeyPair keys, NodeUri name, Collection<String> hosts) throws IOException {
+        List<GeneralName> names = new ArrayList<>();
+        names.add(new GeneralName(GeneralName.uniformResourceIdentifier, name.toString()));
+        for (String host : hosts) names.add(new GeneralName(kind(host), host));
+        ExtensionsGenerator extensions = new ExtensionsGenerator();
+        extensions.addExtension(
+                Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new)));
+        try (StringWriter text = new StringWriter()) {
+            try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
+                writer.writeObject(new JcaPKCS10CertificationRequestBuilder(
+                                new X500Principal("CN=node-" + name.nodeId() + ",O=Chronik"), keys.getPublic())
+                        .addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate())
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+            }
+            return text.toString();
+        } catch (OperatorCreationException e) {
+            throw new IllegalStateException("every JDK can sign with this key", e);
+        }
+    }
+
+    private static int kind(String host) {
+        boolean address =
+                io.netty.util.NetUtil.isValidIpV4Address(host) || io.netty.util.NetUtil.isValidIpV6Address(host);
+        return address ? GeneralName.iPAddress : GeneralName.dNSName;
+    }
+}

@@ -1,0 +1,228 @@
+package io.chronik.server.tls;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.net.Encryption;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSession;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// TLS that the cluster's dynamic settings enable on ports that are already open: `chronik.security`,
+/// `chronik.tls.authorities` and this node's `chronik.tls.certificate`.
+///
+/// The last valid values are stored next to the node's key. A restarting node needs them before it has any
+/// metadata, because the other nodes may accept only TLS.
+///
+///     <dataDir>/tls/node.key          generated when the first certificate signing request is needed
+///     <dataDir>/tls/certificate.pem   the node's certificate chain
+///     <dataDir>/tls/authorities.pem   the trusted CAs
+///     <dataDir>/tls/security          off, optional or required
+public final class ClusterTls {
+    public static final String DIRECTORY = "tls";
+    public static final String KEY = "node.key";
+    public static final String CERTIFICATE = "certificate.pem";
+    public static final String AUTHORITIES = "authorities.pem";
+    public static final String SECURITY = "security";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterTls.class);
+
+    /// The three settings. One that is not set is an empty string.
+    private record Settings(String security, String certificate, String authorities) {
+        static final Settings NONE = new Settings(SecurityMode.OFF, "", "");
+
+        static Settings of(ClusterImage image, int nodeId) {
+            Map<String, String> all = image.configOf(ClusterImage.ALL_NODES);
+            Map<String, String> own =
+                    image.configOf(new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(nodeId)));
+            return new Settings(
+                    SecurityMode.of(all),
+                    own.getOrDefault("chronik.tls.certificate", ""),
+                    all.getOrDefault("chronik.tls.authorities", ""));
+        }
+
+        boolean hasCertificate() {
+            return !certificate.isBlank() && !authorities.isBlank();
+        }
+    }
+
+    private final Path directory;
+    private final int nodeId;
+    private final InterNodeTls nodes;
+    private final List<WatchedKeys.KeyConsumer> others = new ArrayList<>();
+    /// The settings that were last applied or found invalid.
+    private Settings seen = Settings.NONE;
+    private volatile String security = SecurityMode.OFF;
+    private volatile boolean hasKeys;
+
+    /// `nodes` receives the keys too. If the internal listener has its own key files, pass an instance that it does
+    /// not use.
+    public ClusterTls(Path dataDir, int nodeId, InterNodeTls nodes) {
+        this.directory = dataDir.resolve(DIRECTORY);
+        this.nodeId = nodeId;
+        this.nodes = nodes;
+    }
+
+    /// Also gives this node's keys to `other`. Call it before [#restore].
+    public synchronized void addKeyConsumer(WatchedKeys.KeyConsumer other) {
+        others.add(other);
+    }
+
+    /// Loads the stored certificate, before the cluster's settings are known. Blocks on the disk.
+    ///
+    /// @throws InvalidKeysException if the node's `ssl.*` settings do not work with its certificate
+    public synchronized void restore() throws InvalidKeysException {
+        if (!Files.exists(file(CERTIFICATE))) return;
+        Settings kept;
+        KeyMaterial keys;
+        try {
+            kept = new Settings(text(SECURITY).strip(), text(CERTIFICATE), text(AUTHORITIES));
+            keys = keys(kept);
+        } catch (IOException | InvalidKeysException bad) {
+            LOG.atWarn()
+                    .addKeyValue("directory", directory)
+                    .addKeyValue("reason", bad.getMessage())
+                    .log("cannot use this node's stored TLS certificate");
+            return;
+        }
+        use(kept, keys);
+        seen = kept;
+        security = kept.security;
+    }
+
+    /// Applies the settings if they have changed, and returns whether TLS has just become required. `newest` is
+    /// read under the lock, so that a late call cannot restore older settings. Blocks on the disk.
+    public synchronized boolean apply(Supplier<ClusterImage> newest) {
+        Settings now = Settings.of(newest.get(), nodeId);
+        if (now.equals(seen)) return false;
+        boolean before = seen.security.equals(SecurityMode.REQUIRED);
+        seen = now;
+        try {
+            if (now.hasCertificate()) {
+                use(now, keys(now));
+                keep(now);
+            }
+        } catch (IOException | InvalidKeysException bad) {
+            LOG.atWarn()
+                    .addKeyValue("reason", bad.getMessage())
+                    .log("cannot use the certificate in chronik.tls.certificate; keeping the previous certificate");
+        }
+        if (!security.equals(now.security))
+            LOG.atInfo()
+                    .addKeyValue("security", now.security)
+                    .log("the security mode of this node's listeners changed");
+        security = now.security;
+        return now.security.equals(SecurityMode.REQUIRED) && !before;
+    }
+
+    private KeyMaterial keys(Settings settings) throws InvalidKeysException {
+        KeyMaterial keys = new KeyMaterial(
+                NodeKey.read(file(KEY)).getPrivate(),
+                Pem.certificates(settings.certificate, "chronik.tls.certificate"),
+                Pem.certificates(settings.authorities, "chronik.tls.authorities"));
+        keys.entries().getFirst().check("chronik.tls.certificate");
+        return keys;
+    }
+
+    private void use(Settings settings, KeyMaterial keys) throws InvalidKeysException {
+        Encryption.Mode mode =
+                settings.security.equals(SecurityMode.REQUIRED) ? Encryption.Mode.REQUIRED : Encryption.Mode.ACCEPTED;
+        for (WatchedKeys.KeyConsumer other : others) other.use(keys);
+        nodes.use(keys, mode, !settings.security.equals(SecurityMode.OFF));
+        hasKeys = true;
+    }
+
+    /// Writes the certificate last, because [#restore] ignores the other files without it.
+    private void keep(Settings settings) throws IOException {
+        NodeKey.write(file(AUTHORITIES), settings.authorities);
+        NodeKey.write(file(SECURITY), settings.security);
+        NodeKey.write(file(CERTIFICATE), settings.certificate);
+    }
+
+    private Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    private String text(String name) throws IOException {
+        return Files.readString(file(name), StandardCharsets.US_ASCII);
+    }
+
+    /// The TLS of a client listener that has no keys of its own. Call it before [#restore].
+    public synchronized Encryption ofListener(NodeSettings settings, String listener) {
+        ClientListenerTls tls = new ClientListenerTls(
+                settings.ofListener(listener), TlsOptions.ofCluster(settings, listener, ClientAuth.OPTIONAL));
+        // Before the HTTP port, so that a new certificate there means that Kafka clients get it too.
+        others.addFirst(tls);
+        return tls;
+    }
+
+    /// Whether the cluster has a CA, which is the first step of securing it.
+    public static boolean hasCa(ClusterImage image) {
+        return !Settings.of(image, -1).authorities.isBlank();
+    }
+
+    /// Whether clients are offered TLS, and with it SASL authentication.
+    public boolean isOn() {
+        return !security.equals(SecurityMode.OFF);
+    }
+
+    /// The mode of the listeners that have no keys of their own. Optional TLS is not offered without a certificate.
+    Encryption.Mode modeOfClients() {
+        return switch (security) {
+            case SecurityMode.REQUIRED -> Encryption.Mode.REQUIRED;
+            case SecurityMode.OFF -> Encryption.Mode.NEVER;
+            default -> hasKeys ? Encryption.Mode.ACCEPTED : Encryption.Mode.NEVER;
+        };
+    }
+
+    private final class ClientListenerTls implements Encryption, WatchedKeys.KeyConsumer {
+        private final NodeSettings settings;
+        private final TlsOptions options;
+        private volatile @Nullable SslContext context;
+        /// Created on first use, because most nodes never use TLS.
+        private volatile @Nullable CertificatePrincipals names;
+
+        ClientListenerTls(NodeSettings settings, TlsOptions options) {
+            this.settings = settings;
+            this.options = options;
+        }
+
+        @Override
+        public void use(KeyMaterial keys) throws InvalidKeysException {
+            context = options.server(keys);
+        }
+
+        @Override
+        public Mode mode() {
+            return modeOfClients();
+        }
+
+        @Override
+        public SslContext context() {
+            SslContext now = context;
+            if (now == null) throw new IllegalStateException("this node has no certificate yet");
+            return now;
+        }
+
+        @Override
+        public KafkaPrincipal principal(SSLSession session, InetAddress peer, String listener) {
+            CertificatePrincipals known = names;
+            if (known == null) names = known = new CertificatePrincipals(settings);
+            return known.principal(session, peer, listener);
+        }
+    }
+}

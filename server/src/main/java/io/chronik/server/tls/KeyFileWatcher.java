@@ -1,0 +1,45 @@
+package io.chronik.server.tls;
+
+import io.chronik.base.Lane;
+import io.chronik.server.config.NodeSettings;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Polls key files for changes while the node runs. It compares contents, not modification times, because
+/// Kubernetes updates a mounted secret by changing the target of a symbolic link.
+public final class KeyFileWatcher {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyFileWatcher.class);
+    private static final long PAUSE_MS = 2_000;
+
+    private final Lane clock;
+    private final Executor workers;
+    private final CertificateMeter meter;
+
+    /// `workers` read the files, which may block.
+    public KeyFileWatcher(Lane clock, Executor workers, CertificateMeter meter) {
+        this.meter = meter;
+        this.clock = clock;
+        this.workers = workers;
+    }
+
+    /// Gives `user` the keys that the node's `settings` name for `listener`, now and whenever they change. Blocks
+    /// on the disk.
+    public void watch(NodeSettings settings, String listener, WatchedKeys.KeyConsumer user)
+            throws InvalidKeysException {
+        watch(new WatchedKeys(settings, listener, user, meter));
+    }
+
+    private void watch(WatchedKeys keys) {
+        clock.after(
+                PAUSE_MS,
+                () -> workers.execute(() -> {
+                    try {
+                        keys.refresh();
+                    } catch (RuntimeException failure) {
+                        LOG.atError().setCause(failure).log("failed to check the TLS files for changes; retrying");
+                    }
+                    watch(keys);
+                }));
+    }
+}

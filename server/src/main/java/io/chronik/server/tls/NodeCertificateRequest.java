@@ -1,0 +1,65 @@
+package io.chronik.server.tls;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// This node's certificate signing request, which DescribeConfigs returns as a read-only setting. The request and
+/// the node's key are generated on first demand. Blocks on the disk.
+public final class NodeCertificateRequest {
+    public static final String SETTING = "chronik.tls.request";
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeCertificateRequest.class);
+
+    private final Path keyFile;
+    private final NodeUri name;
+    private final Supplier<Collection<String>> hosts;
+    private @Nullable String made;
+
+    /// `hosts` are the names and addresses at which clients and other nodes reach this node.
+    public NodeCertificateRequest(Path dataDir, String clusterId, int nodeId, Supplier<Collection<String>> hosts) {
+        this.keyFile = dataDir.resolve(ClusterTls.DIRECTORY).resolve(ClusterTls.KEY);
+        this.name = new NodeUri(clusterId, nodeId);
+        this.hosts = hosts;
+    }
+
+    /// Returns the request as PEM text. A missing one is generated only if it is `wanted`.
+    public synchronized Optional<String> text(boolean wanted) {
+        if (made == null && wanted) {
+            try {
+                KeyPair keys = Files.exists(keyFile) ? NodeKey.read(keyFile) : NodeKey.make(keyFile);
+                made = CertificateRequest.of(keys, name, hosts.get());
+                LOG.atInfo()
+                        .addKeyValue("fingerprint", fingerprint(keys))
+                        .log("created a certificate signing request; compare this key fingerprint before you sign it");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InvalidKeysException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+        return Optional.ofNullable(made);
+    }
+
+    /// The SHA-256 of the public key in its X.509 encoding.
+    private static String fingerprint(KeyPair keys) {
+        try {
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256").digest(keys.getPublic().getEncoded());
+            return HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

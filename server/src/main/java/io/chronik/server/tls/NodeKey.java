@@ -1,0 +1,67 @@
+package io.chronik.server.tls;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.ECGenParameterSpec;
+import java.util.Set;
+
+/// The key pair that a node generates for itself. Only the node's user can read the file, and the private key never
+/// leaves the machine.
+final class NodeKey {
+    private NodeKey() {}
+
+    static KeyPair read(Path file) throws InvalidKeysException {
+        try {
+            String text = Files.readString(file, StandardCharsets.US_ASCII);
+            return new KeyPair(Pem.publicKey(text, file.toString()), Pem.key(text, null, file.toString()));
+        } catch (IOException e) {
+            throw new InvalidKeysException("cannot read " + file, e);
+        }
+    }
+
+    /// Generates a key pair and writes it to `file`.
+    static KeyPair make(Path file) throws IOException {
+        KeyPair pair;
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            pair = generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has this curve", e);
+        }
+        write(
+                file,
+                Pem.block("PRIVATE KEY", pair.getPrivate().getEncoded())
+                        + Pem.block("PUBLIC KEY", pair.getPublic().getEncoded()));
+        return pair;
+    }
+
+    /// Replaces `file` atomically. The content is never readable by other users, not even while it is written.
+    static void write(Path file, String text) throws IOException {
+        Path directory = file.toAbsolutePath().getParent();
+        if (directory != null && !Files.isDirectory(directory))
+            Files.createDirectories(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Path unfinished = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(unfinished);
+        try (FileChannel channel = FileChannel.open(
+                unfinished,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+            ByteBuffer bytes = StandardCharsets.US_ASCII.encode(text);
+            while (bytes.hasRemaining()) channel.write(bytes);
+            channel.force(true);
+        }
+        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

@@ -1,0 +1,83 @@
+package io.chronik.security.authorization;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.api.Apis;
+import io.chronik.server.authorization.core.AuthorizationTable;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.lane.VirtualTime;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.junit.jupiter.api.Test;
+
+class AuthorizationTableTest {
+    private static final String REWRITE = "chronik.docs.rewrite";
+
+    /// Kafka's brokers serve them, and nodes do not. Who begins to must say what they need.
+    private static final Set<ApiKeys> NOT_SERVED = EnumSet.of(
+            ApiKeys.ALTER_REPLICA_LOG_DIRS,
+            ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
+            ApiKeys.PUSH_TELEMETRY,
+            ApiKeys.SHARE_GROUP_HEARTBEAT,
+            ApiKeys.SHARE_GROUP_DESCRIBE,
+            ApiKeys.SHARE_FETCH,
+            ApiKeys.SHARE_ACKNOWLEDGE,
+            ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
+            ApiKeys.READ_SHARE_GROUP_STATE,
+            ApiKeys.WRITE_SHARE_GROUP_STATE,
+            ApiKeys.DELETE_SHARE_GROUP_STATE,
+            ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY,
+            ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
+            ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+            ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+            ApiKeys.STREAMS_GROUP_HEARTBEAT,
+            ApiKeys.STREAMS_GROUP_DESCRIBE,
+            ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+            ApiKeys.UNREGISTER_CONTROLLER);
+
+    @Test
+    void everyApiOfABrokerHasARowOrIsNotServed() {
+        for (ApiKeys api : ApiKeys.brokerApis())
+            assertThat(AuthorizationTable.find(api).isPresent()).as(api.name()).isNotEqualTo(NOT_SERVED.contains(api));
+    }
+
+    @Test
+    void whatHasNoRowCannotBeServedToClients() {
+        RequestAuthorizer rights = new RequestAuthorizer(
+                new NodeSettings(new KafkaConfigCatalog(), Map.of()),
+                () -> ClusterImage.EMPTY,
+                true,
+                new VirtualTime().lane());
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new Apis.Builder(rights).add(ApiKeys.SHARE_FETCH, _ -> {}))
+                .withMessage("SHARE_FETCH has no row in the table of rights");
+    }
+
+    @Test
+    void thePageShowsTheTableThatRuns() throws IOException {
+        // Given
+        Path page = repository().resolve("docs/rights.md");
+        String expected = PermissionsPage.render();
+        if (Boolean.getBoolean(REWRITE)) Files.writeString(page, expected);
+        // Then
+        assertThat(Files.readString(page))
+                .withFailMessage("docs/rights.md is stale; run this test with -D" + REWRITE + "=true")
+                .isEqualTo(expected);
+    }
+
+    /// Tests run in the module's directory or in the repository's.
+    private static Path repository() {
+        Path here = Path.of("").toAbsolutePath();
+        return Files.isDirectory(here.resolve("conf"))
+                ? here
+                : here.resolve("..").normalize();
+    }
+}

@@ -1,0 +1,284 @@
+package io.chronik.security.sasl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.security.sasl.BearerTokens.Valid;
+import io.chronik.security.sasl.Jwt.Malformed;
+import io.chronik.server.config.SaslConfig.Bearer;
+import io.chronik.server.security.Spoilt;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Execution(ExecutionMode.CONCURRENT)
+class BearerTokensTest {
+    private static final Issuer ISSUER = Issuer.of("k1", "RS256");
+    private static final long NOW_MS = 1_000_000_000L;
+    private static final String CLAIMS =
+            "{\"iss\":\"https://issuer\",\"aud\":[\"other\",\"chronik\"],\"sub\":\"alice\",\"iat\":1000000,\"exp\":1000600,"
+                    + "\"scope\":\"read write\"}";
+
+    /// Keys that a test changes, and the time that it moves.
+    private static final class Keys implements TokenKeys.Source {
+        private byte[] set;
+        private boolean broken;
+        private int reads;
+        private long nowMs;
+
+        Keys(Issuer... issuers) {
+            set = Issuer.set(issuers);
+        }
+
+        @Override
+        public byte[] read() throws IOException {
+            reads++;
+            if (broken) throw new IOException("not there");
+            return set;
+        }
+
+        @Override
+        public boolean hasChanged() {
+            return false;
+        }
+    }
+
+    private static BearerTokens tokens(Keys keys) {
+        Bearer rules = new Bearer(
+                URI.create("file:///x"),
+                Map.of(),
+                "https://issuer",
+                List.of("chronik"),
+                "sub",
+                "scope",
+                30_000,
+                60_000,
+                100,
+                400);
+        return new BearerTokens(rules, new TokenKeys(keys, new TokenKeys.Pauses(60_000, 100, 400), () -> keys.nowMs));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA", "Ed25519",
+                "Ed448"
+            })
+    void takesTokensSignedByEachAlgorithmWithAPrivateKey(String algorithm) throws Malformed {
+        // Given
+        Issuer issuer = Issuer.of("k", algorithm);
+
+        // When
+        Valid token = tokens(new Keys(ISSUER, issuer)).check(issuer.token(CLAIMS), NOW_MS);
+
+        // Then
+        assertThat(token.principalName()).isEqualTo("alice");
+        assertThat(token.scope()).containsExactly("read", "write");
+        assertThat(token.lifetimeMs()).isEqualTo(1_000_600_000);
+        assertThat(token).asString().doesNotContain(token.value());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        "https://issuer"       | "https://issuer2"  | another issuer
+        "iss":"https://issuer",|                    | another issuer
+        "chronik"              | "chronik2"         | another audience
+        "aud":["other","chronik"], |                | another audience
+        "exp":1000600,         |                    | without a time that it needs: exp
+        "exp":1000600          | "exp":"1000600"    | without a time that it needs: exp
+        "exp":1000600          | "exp":1e99         | without a time that it needs: exp
+        "iat":1000000,         |                    | without a time that it needs: iat
+        "exp":1000600          | "exp":999970       | has expired
+        "iat":1000000          | "iat":1000031      | not valid yet
+        "iat":1000000          | "iat":1,"nbf":1000031 | not valid yet
+        "sub":"alice",         |                    | names no user
+        "alice"                | ""                 | names no user
+        "alice"                | 7                  | names no user
+        "sub"                  | "sub":"bob","sub"  | not JSON
+        """, quoteCharacter = '`')
+    void refusesClaimsThatDoNotFit(String part, String instead, String cause) {
+        // Given
+        String claims = CLAIMS.replace(part.strip(), instead == null ? "" : instead.strip());
+        assertThat(claims).isNotEqualTo(CLAIMS);
+
+        // Then
+        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).check(ISSUER.token(claims), NOW_MS))
+                .isInstanceOf(Malformed.class)
+                .hasMessageContaining(cause);
+    }
+
+    @Test
+    void clocksMayDifferABit() throws Malformed {
+        BearerTokens tokens = tokens(new Keys(ISSUER));
+        for (long nowMs : new long[] {970_000_000L + 30_000_000L - 30_000L, 1_000_629_999L})
+            assertThat(tokens.check(ISSUER.token(CLAIMS), nowMs).principalName())
+                    .isEqualTo("alice");
+    }
+
+    @Test
+    void refusesWhatNoPrivateKeyOfTheIssuerHasSigned() throws Exception {
+        // Given
+        String unsigned = Issuer.base64("{\"alg\":\"none\"}") + "." + Issuer.base64(CLAIMS) + ".";
+        String head = Issuer.base64("{\"alg\":\"HS256\",\"kid\":\"k1\"}") + "." + Issuer.base64(CLAIMS);
+        Mac mac = Mac.getInstance("HmacSHA256");
+        mac.init(new SecretKeySpec(ISSUER.keys().getPublic().getEncoded(), "HmacSHA256"));
+        String withPublicKey = head + "." + Issuer.base64(mac.doFinal(head.getBytes(StandardCharsets.US_ASCII)));
+        String foreign = Issuer.of("k1", "RS256").token(CLAIMS);
+        String unknown = Issuer.of("k2", "RS256").token(CLAIMS);
+        String token = ISSUER.token(CLAIMS);
+        String moved = token.substring(0, token.indexOf('.') + 1)
+                + Issuer.base64(CLAIMS.replace("alice", "admin"))
+                + token.substring(token.lastIndexOf('.'));
+        String critical = ISSUER.token("{\"alg\":\"RS256\",\"kid\":\"k1\",\"crit\":[\"x\"],\"x\":1}", CLAIMS);
+
+        // Then
+        refused(unsigned, "without a signature by a private key");
+        refused(unsigned.replace(Issuer.base64("{\"alg\":\"none\"}"), Issuer.base64("{\"alg\":\"NoNe\"}")), "without");
+        refused(withPublicKey, "without a signature by a private key");
+        refused(foreign, "wrong signature");
+        refused(unknown, "unknown key");
+        refused(moved, "wrong signature");
+        refused(critical, "extensions that are not known");
+    }
+
+    private static void refused(String token, String cause) {
+        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).check(token, NOW_MS))
+                .isInstanceOf(Malformed.class)
+                .hasMessageContaining(cause);
+    }
+
+    @Test
+    void aNewKeyOfTheIssuerCountsAtOnce() throws Malformed {
+        // Given
+        Keys keys = new Keys(ISSUER);
+        BearerTokens tokens = tokens(keys);
+        tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+
+        // When
+        Issuer next = Issuer.of("k2", "ES256");
+        keys.set = Issuer.set(next);
+        keys.nowMs = 1_000;
+
+        // Then
+        assertThat(tokens.check(next.token(CLAIMS), NOW_MS).principalName()).isEqualTo("alice");
+        assertThatThrownBy(() -> tokens.check(ISSUER.token(CLAIMS), NOW_MS)).hasMessageContaining("unknown key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"alg\":\"ES256\"}", "{\"alg\":\"ES256\",\"kid\":\"any\"}"})
+    void keysWithoutIdsAreAcceptedAndCanBeRotated(String header) throws Malformed {
+        // Given
+        Issuer first = Issuer.of("", "ES256");
+        Keys keys = new Keys(first);
+        BearerTokens tokens = tokens(keys);
+        tokens.check(first.token(header, CLAIMS), NOW_MS);
+
+        // When
+        Issuer next = Issuer.of("", "ES256");
+        keys.set = Issuer.set(next);
+        keys.nowMs = 1_000;
+
+        // Then
+        assertThat(tokens.check(next.token(header, CLAIMS), NOW_MS).principalName())
+                .isEqualTo("alice");
+        assertThatThrownBy(() -> tokens.check(first.token(header, CLAIMS), NOW_MS))
+                .hasMessageContaining("wrong signature");
+    }
+
+    @Test
+    void aKeyMayBePublishedInStandardBase64() throws Malformed {
+        Keys keys = new Keys();
+        String padded = ISSUER.key().replace('-', '+').replace('_', '/').replace("\",\"e\"", "==\",\"e\"");
+        keys.set = ("{\"keys\":[" + padded + "]}").getBytes(StandardCharsets.UTF_8);
+        assertThat(tokens(keys).check(ISSUER.token(CLAIMS), NOW_MS).principalName())
+                .isEqualTo("alice");
+    }
+
+    @Test
+    void theKeysFromBeforeCountWhileTheIssuerIsGone() throws Malformed {
+        // Given
+        Keys keys = new Keys(ISSUER);
+        BearerTokens tokens = tokens(keys);
+        tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+
+        // When
+        keys.broken = true;
+        keys.nowMs = 120_000;
+
+        // Then
+        for (int i = 0; i < 10; i++) tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+        assertThat(keys.reads).isEqualTo(2);
+        keys.nowMs += 100;
+        tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+        assertThat(keys.reads).isEqualTo(3);
+    }
+
+    @Test
+    void madeUpKeysMakeUsAskOnceASecond() {
+        Keys keys = new Keys(ISSUER);
+        BearerTokens tokens = tokens(keys);
+        Issuer other = Issuer.of("other", "ES256");
+        for (keys.nowMs = 0; keys.nowMs < 10_000; keys.nowMs += 10)
+            assertThatThrownBy(() -> tokens.check(other.token(CLAIMS), NOW_MS)).hasMessageContaining("unknown key");
+        assertThat(keys.reads).isEqualTo(10);
+    }
+
+    /// The last character of a signature has bits that no byte has.
+    @Test
+    void aTokenHasOneTextOnly() {
+        // Given
+        String token = ISSUER.token(CLAIMS);
+        String alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+        int last = alphabet.indexOf(token.charAt(token.length() - 1));
+
+        // When
+        String other = token.substring(0, token.length() - 1) + alphabet.charAt(last + 1);
+
+        // Then
+        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).check(other, NOW_MS))
+                .isInstanceOf(Malformed.class)
+                .hasMessageContaining("not Base64");
+    }
+
+    /// A changed token never counts, and says so by the one exception.
+    @Test
+    void whateverTheTokenIsItGetsAnAnswer() {
+        BearerTokens tokens = tokens(new Keys(ISSUER));
+        byte[] token = ISSUER.token(CLAIMS).getBytes(StandardCharsets.US_ASCII);
+        for (long seed = 0; seed < Spoilt.count(3_000); seed++) {
+            String spoilt = new String(Spoilt.of(token, new Random(seed)), StandardCharsets.ISO_8859_1);
+            assertThatThrownBy(() -> tokens.check(spoilt, NOW_MS))
+                    .as("seed " + seed + ": " + spoilt)
+                    .isInstanceOf(Malformed.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "[]",
+                "{}",
+                "{\"keys\":{}}",
+                "{\"keys\":[]}",
+                "{\"keys\":[1,{}]}",
+                "<html>",
+                "{\"keys\":[{\"kty\":\"RSA\",\"n\":\"AQAB\",\"e\":\"AQAB\"}]}",
+                "{\"keys\":[{\"kty\":\"oct\",\"k\":\"AQAB\"}]}"
+            })
+    void aSetWithoutAUsableKeyIsRefused(String set) {
+        assertThatThrownBy(() -> TokenKey.parseSet(set.getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(Malformed.class);
+    }
+}
