@@ -2,10 +2,10 @@ package io.chronik.console;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
-import io.chronik.server.Inside;
-import io.chronik.server.deputy.Deputy;
+import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.Request;
+import io.chronik.server.impersonation.Impersonation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +21,13 @@ final class Api {
     private static final int READY_CHECKS = 10;
     private static final Duration READY_CHECK_INTERVAL = Duration.ofMillis(100);
 
-    private final Inside node;
+    private final ServingContext node;
     private final Entry entry;
     private final ClientPool clients = new ClientPool();
     private final Spools spools = Spools.forHeap(Runtime.getRuntime().maxMemory());
     private final List<Route> routes;
 
-    Api(Inside node) {
+    Api(ServingContext node) {
         this.node = node;
         this.entry = new Entry(node);
         Scans scans =
@@ -77,7 +77,7 @@ final class Api {
         OtherSites.requireJson(request);
         if (route.kind() == Route.Kind.CHANGES && entry.isReadOnly())
             throw new Refusal(403, "this console is read-only (chronik.console)");
-        Optional<Deputy> visitor =
+        Optional<Impersonation> visitor =
                 route.kind() == Route.Kind.OPEN ? Optional.empty() : Optional.of(entry.admit(request));
         if (!request.isRead() && (request.failsIfMatch() || request.failsIfNoneMatch()))
             throw new Refusal(412, "nothing was done: these routes have no entity tags for If-Match or If-None-Match");

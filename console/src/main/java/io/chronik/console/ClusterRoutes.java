@@ -13,8 +13,8 @@ import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.StatsSample;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.Topics;
-import io.chronik.server.Inside;
 import io.chronik.server.config.HostPort;
+import io.chronik.server.feature.ServingContext;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /// The overview and the nodes.
-record ClusterRoutes(Inside inside) {
+record ClusterRoutes(ServingContext inside) {
     /// `history` is null for who may not describe the cluster.
     private record Overview(
             Verdict health,

@@ -1,7 +1,7 @@
 package io.chronik.console;
 
-import io.chronik.server.Inside;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.AdminHttp;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.Request;
@@ -18,7 +18,7 @@ public final class Console {
     private static final String ASSETS = "/console/";
 
     private final int nodeId;
-    private @Nullable Inside node;
+    private @Nullable ServingContext node;
     private @Nullable Api api;
 
     private Console(int nodeId) {
@@ -41,7 +41,7 @@ public final class Console {
                         .map(file -> request.isRead() ? file : Content.allowing(request, AdminHttp.READ_METHODS));
     }
 
-    public synchronized void onStarted(Inside started) {
+    public synchronized void onStarted(ServingContext started) {
         node = started;
     }
 

@@ -5,11 +5,11 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.security.sasl.NodeAuthenticator;
-import io.chronik.server.Inside;
-import io.chronik.server.deputy.Deputy;
+import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.Request;
 import io.chronik.server.http.Visitor;
+import io.chronik.server.impersonation.Impersonation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +38,12 @@ final class Entry {
 
     private record Unauthenticated(String error, boolean needsLogin) {}
 
-    private final Inside node;
+    private final ServingContext node;
     private final Anonymous anonymous;
     private final Sessions sessions = new Sessions();
     private final RejectedPasswords rejectedPasswords = new RejectedPasswords();
 
-    Entry(Inside node) {
+    Entry(ServingContext node) {
         this.node = node;
         this.anonymous = Anonymous.of(node.config());
     }
@@ -59,10 +59,10 @@ final class Entry {
         return node.config().settings().text(Console.SETTING).orElse("").equals("read-only");
     }
 
-    Deputy admit(Request request) {
+    Impersonation admit(Request request) {
         Optional<KafkaPrincipal> user = user(request);
         if (user.isEmpty() && !anonymous.admits(request.client())) throw new Refusal(401, "log in first");
-        return new Deputy(
+        return new Impersonation(
                 user.orElse(KafkaPrincipal.ANONYMOUS), request.client().address(), "chronik-console");
     }
 

@@ -19,9 +19,11 @@ import io.chronik.server.controller.DirectControllerChannel;
 import io.chronik.server.controller.ForwardingMetadata;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.controller.PeerProbe;
-import io.chronik.server.deputy.InnerWay;
+import io.chronik.server.feature.Lifecycle;
+import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.AdminHttp;
 import io.chronik.server.http.Site;
+import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.liveness.SilenceClock;
 import io.chronik.server.memory.HeapReport;
@@ -43,9 +45,25 @@ import io.chronik.server.quorum.PrivateMetadata;
 import io.chronik.server.quota.ConnectionOverrides;
 import io.chronik.server.replica.UncleanElections;
 import io.chronik.server.sentinel.SentinelProcess;
+import io.chronik.server.startup.Readiness;
+import io.chronik.server.startup.StartChecks;
 import io.chronik.server.tls.HttpTls;
 import io.chronik.server.tls.NodeTls;
 import io.chronik.server.watch.NodeWatch;
+import io.chronik.server.wiring.ClusterEntry;
+import io.chronik.server.wiring.IgnoredSettingsLog;
+import io.chronik.server.wiring.InternalListenerApis;
+import io.chronik.server.wiring.ListenerAddresses;
+import io.chronik.server.wiring.MetadataQuorum;
+import io.chronik.server.wiring.NodeApis;
+import io.chronik.server.wiring.NodeCoordinators;
+import io.chronik.server.wiring.NodeMembership;
+import io.chronik.server.wiring.NodeMetricsSource;
+import io.chronik.server.wiring.NodePeers;
+import io.chronik.server.wiring.NodeReplicas;
+import io.chronik.server.wiring.NodeResources;
+import io.chronik.server.wiring.OwnHost;
+import io.chronik.server.wiring.ReadinessCheck;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -74,12 +92,12 @@ public final class Node implements AutoCloseable {
     private final Consumer<Throwable> onFatal;
     private final AtomicBoolean failed = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final NodeParts parts = new NodeParts();
+    private final Lifecycle parts = new Lifecycle();
     private final Map<String, Integer> ports;
     private final Readiness readiness = new Readiness();
     private final UnaryOperator<RequestHandler> beforeRequests;
     private volatile @Nullable AdminHttp http;
-    private volatile @Nullable Inside inside;
+    private volatile @Nullable ServingContext inside;
 
     private Node(
             NodeConfig config,
@@ -138,13 +156,13 @@ public final class Node implements AutoCloseable {
                 .map(address -> new HostPort(address.host(), served.address().getPort()));
     }
 
-    public Inside inside() {
+    public ServingContext inside() {
         return requireNonNull(inside);
     }
 
     private void open(Site site) throws Exception {
         config.notices().forEach(notice -> LOG.atWarn().log(notice));
-        NodeState state = new NodeState(config);
+        NodeMetricsSource state = new NodeMetricsSource(config);
         NodeMetrics metrics = new NodeMetrics(state);
         Strands strands = new Strands((lane, failure) -> fail("an event on lane " + lane + " failed", failure));
         NodeTls tls;
@@ -154,17 +172,17 @@ public final class Node implements AutoCloseable {
             serveHttp(new NodePages(state, metrics, readiness, failed::get), tls.http(), metrics.network());
             if (http != null) http.show(site);
         } finally {
-            parts.opened(strands);
+            parts.onStop(strands);
         }
         readiness.waitsFor("opening the log directory");
-        NodeGround ground = NodeGround.open(config, metrics, strands, tls, parts, this::fail);
+        NodeResources ground = NodeResources.open(config, metrics, strands, tls, parts, this::fail);
         // Not before: a start that is refused says only why.
         httpAddress()
                 .ifPresent(
                         address -> LOG.atInfo().addKeyValue("address", address).log("HTTP listening"));
         SilenceClock sessions = ground.peers().clocks().sessions();
         metrics.timeoutFactor(sessions::factor);
-        SentinelProcess sentinel = parts.opened(new SentinelProcess(
+        SentinelProcess sentinel = parts.onStop(new SentinelProcess(
                 config.cluster().sessionTimeoutMs(), sessions::factor, clientPorts(), metrics.sentinel()));
         // A node alone has no peer to wait for and nowhere to send its clients, so it needs neither of these.
         Runnable onPeers = () -> {
@@ -173,7 +191,7 @@ public final class Node implements AutoCloseable {
         };
         // The sentinel's JVM comes up meanwhile.
         if (!config.cluster().foundsAlone()) onPeers.run();
-        MetadataQuorum quorum = parts.opened(
+        MetadataQuorum quorum = parts.onStop(
                 new ClusterEntry(ground, readiness).enter(failure -> fail("the metadata quorum failed", failure)));
         serve(ground, quorum, state);
         sentinel.onListening();
@@ -184,7 +202,7 @@ public final class Node implements AutoCloseable {
     }
 
     /// The node has a cluster: it opens its replicas, is counted on by the controller, and takes clients.
-    private void serve(NodeGround ground, MetadataQuorum quorum, NodeState state) throws Exception {
+    private void serve(NodeResources ground, MetadataQuorum quorum, NodeMetricsSource state) throws Exception {
         Strands strands = ground.strands();
         NodePeers peers = ground.peers();
         NodeMetrics metrics = ground.metrics();
@@ -215,17 +233,17 @@ public final class Node implements AutoCloseable {
                 config.listeners().internal().bind(),
                 rights::isEnabled,
                 () -> ground.tls().nodes().mode() == Encryption.Mode.REQUIRED));
-        NodeAuthenticator logins = parts.opened(logins(metadata, metrics));
+        NodeAuthenticator logins = parts.onStop(logins(metadata, metrics));
         // Before there is a page that tells of the cluster.
         if (http != null) http.restrict(rights.pages(logins::byPassword));
         NodeCoordinators coordinators =
-                parts.opened(NodeCoordinators.of(ground, replicas, metadata, addresses, rights.authorizer()));
-        InnerWay way = new InnerWay(
+                parts.onStop(NodeCoordinators.of(ground, replicas, metadata, addresses, rights.authorizer()));
+        InternalClient way = new InternalClient(
                 NodePeers.local(config.listeners().internal().bind(), peers.port()),
                 ground.tls().nodes());
-        inside = new Inside(
+        inside = new ServingContext(
                 config, way, logins, rights::isEnabled, metadata::image, readiness::obstacle, metrics::producedBytes);
-        NodeWatch watch = parts.opened(new NodeWatch(new NodeWatch.Ground(
+        NodeWatch watch = parts.onStop(new NodeWatch(new NodeWatch.Ground(
                 config.nodeId(),
                 metrics,
                 ground.store(),
@@ -235,7 +253,7 @@ public final class Node implements AutoCloseable {
                 addresses,
                 way)));
         state.bind(metadata, replicas, coordinators, watch, quorum.raftMetrics());
-        parts.opened((AutoCloseable) state::unbind);
+        parts.onStop((AutoCloseable) state::unbind);
         registry.addLeadershipListener(metrics.leadership());
         coordinators.elections().forEach(registry::addLeadershipListener);
         metadata.addListener(replicas.throttles());
@@ -251,7 +269,8 @@ public final class Node implements AutoCloseable {
                         replicas.throttles().leader(),
                         coordinators.handlersOfNodes())
                 .build());
-        Entrance entrance = new Entrance(config.nodeId(), metadata, registry, quorum::missingController, membership);
+        ReadinessCheck entrance =
+                new ReadinessCheck(config.nodeId(), metadata, registry, quorum::missingController, membership);
         readiness.dependsOn(() -> entrance.obstacle().or(() -> Optional.of("opening the listeners of clients")));
         readiness.remind(strands.lane("start"));
         membership.enter(
@@ -265,11 +284,11 @@ public final class Node implements AutoCloseable {
         membership.admitThrough(takeClients(apis, rights, logins));
         watch.start();
         readiness.dependsOn(entrance::obstacle);
-        parts.opened(membership);
+        parts.onStop(membership);
     }
 
     private Network takeClients(NodeApis apis, RequestAuthorizer rights, NodeAuthenticator logins) throws Exception {
-        NodeGround ground = apis.ground();
+        NodeResources ground = apis.ground();
         NodeMetrics metrics = ground.metrics();
         MetadataService metadata = apis.metadata();
         ClientQuotas limits = new ClientQuotas(config.settings(), System::nanoTime, metrics.limits());
@@ -319,7 +338,7 @@ public final class Node implements AutoCloseable {
     private Network listen(EventLoops loops, ClientSecurity security, RequestHandler apis, NodeMetrics metrics)
             throws Exception {
         Network network = new Network(loops, netSettings(), metrics.network());
-        parts.opened((AutoCloseable) () -> network.close(DRAIN_MS));
+        parts.onStop((AutoCloseable) () -> network.close(DRAIN_MS));
         for (var listener : config.listeners().clients()) {
             int port = ports.getOrDefault(listener.name(), listener.bind().port());
             network.listen(
@@ -333,7 +352,7 @@ public final class Node implements AutoCloseable {
         if (bind == null) return;
         InetSocketAddress address = ListenerAddresses.toBind(bind, bind.port());
         boolean reachable = address.isUnresolved() || !address.getAddress().isLoopbackAddress();
-        http = parts.opened(
+        http = parts.onStop(
                 AdminHttp.start(address, tls, listener, HttpConfig.of(config.settings()), pages.routes(reachable)));
     }
 

@@ -7,13 +7,15 @@ import io.chronik.server.http.AdminHttp.Health;
 import io.chronik.server.http.AdminHttp.Page;
 import io.chronik.server.http.Route;
 import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.startup.Readiness;
+import io.chronik.server.wiring.NodeMetricsSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// What a node shows over HTTP, from its first moment to its last. Live: the process has not failed. Ready: clients are
 /// served.
-record NodePages(NodeState state, NodeMetrics metrics, Readiness readiness, BooleanSupplier failed) {
+record NodePages(NodeMetricsSource state, NodeMetrics metrics, Readiness readiness, BooleanSupplier failed) {
     private static final int UNAVAILABLE = 503;
 
     /// Probes and scrapers come by any name where other machines reach the port (`reachable`). Metrics name topics and

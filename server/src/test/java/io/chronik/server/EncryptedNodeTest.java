@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfigLoader;
 import io.chronik.server.config.StartFlags;
+import io.chronik.server.startup.StartFailure;
 import io.chronik.server.tls.TestCa;
 import io.chronik.server.tls.TestCa.Identity;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// A catalog of one setting.
-final class TestCatalog implements ConfigCatalog {
+public final class TestCatalog implements ConfigCatalog {
     private static final ConfigKey RETENTION_MS = new ConfigKey(
             "retention.ms",
             ConfigDef.Type.LONG,

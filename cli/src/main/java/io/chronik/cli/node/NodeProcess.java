@@ -7,14 +7,14 @@ import io.chronik.cli.seed.Demo;
 import io.chronik.console.Console;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.Inside;
 import io.chronik.server.Node;
-import io.chronik.server.StartFailure;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.deputy.Deputy;
+import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.Site;
+import io.chronik.server.impersonation.Impersonation;
+import io.chronik.server.startup.StartFailure;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeProcess {
     private final NodeConfig config;
     private final PrintWriter out;
-    private final Consumer<Inside> seeding;
+    private final Consumer<ServingContext> seeding;
     private final boolean hasDemo;
     private final Optional<Console> console;
     /// For the shutdown hook, which also runs when a start has failed.
@@ -42,7 +42,7 @@ public final class NodeProcess {
     private volatile @Nullable Demo demo;
 
     /// `seeding` is done before the node is said to be ready.
-    NodeProcess(NodeConfig config, PrintWriter out, Consumer<Inside> seeding, boolean hasDemo) {
+    NodeProcess(NodeConfig config, PrintWriter out, Consumer<ServingContext> seeding, boolean hasDemo) {
         this.seeding = seeding;
         this.hasDemo = hasDemo;
         this.config = config;
@@ -82,7 +82,8 @@ public final class NodeProcess {
         console.ifPresent(pages -> pages.onStarted(started.inside()));
         seeding.accept(started.inside());
         if (hasDemo) {
-            Deputy anybody = new Deputy(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "chronik");
+            Impersonation anybody =
+                    new Impersonation(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "chronik");
             Demo made = new Demo(started.inside().way().clientProperties(anybody));
             made.prepare();
             demo = made;
@@ -94,7 +95,7 @@ public final class NodeProcess {
         out.flush();
     }
 
-    private String consoleAt(HostPort address, Inside inside) {
+    private String consoleAt(HostPort address, ServingContext inside) {
         boolean secured = SecurityMode.of(inside.image().get().configOf(ClusterImage.ALL_NODES))
                 .equals(SecurityMode.REQUIRED);
         return (secured || config.httpIsEncrypted() ? "https://" : "http://")

@@ -4,11 +4,11 @@ import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.seed.Seed;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.Inside;
 import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeConfigLoader;
 import io.chronik.server.config.StartFlags;
+import io.chronik.server.feature.ServingContext;
 import io.chronik.server.logging.JavaLogging;
 import io.chronik.server.logging.LogFormat;
 import io.chronik.server.logging.Logging;
@@ -154,7 +154,7 @@ public final class StartCommand implements Callable<Integer> {
     }
 
     /// Read here, so that a start that cannot succeed changes nothing.
-    private Consumer<Inside> seeding(Map<String, String> environment) {
+    private Consumer<ServingContext> seeding(Map<String, String> environment) {
         Path file = seed.getValue();
         if (file == null && !environment.containsKey(Seed.VARIABLE)) return _ -> {};
         Seed read = Seed.read(file, environment);

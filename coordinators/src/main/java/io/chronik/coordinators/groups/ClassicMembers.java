@@ -1,6 +1,6 @@
 package io.chronik.coordinators.groups;
 
-import io.chronik.coordinators.groups.PendingAnswers.Asker;
+import io.chronik.coordinators.groups.PendingResponses.Asker;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -21,12 +21,12 @@ final class ClassicMembers {
     /// A SyncGroup does not say how long a rebalance may last; this is what consumers allow unless told otherwise.
     static final long SYNC_MS = 300_000 + SPARE_MS;
 
-    private final PendingAnswers<JoinGroupResponseData> joins;
-    private final PendingAnswers<SyncGroupResponseData> syncs;
+    private final PendingResponses<JoinGroupResponseData> joins;
+    private final PendingResponses<SyncGroupResponseData> syncs;
 
     ClassicMembers(Timer timer) {
-        joins = new PendingAnswers<>(timer, JoinGroupResponseData::errorCode, JoinGroupResponseData::duplicate);
-        syncs = new PendingAnswers<>(timer, SyncGroupResponseData::errorCode, SyncGroupResponseData::duplicate);
+        joins = new PendingResponses<>(timer, JoinGroupResponseData::errorCode, JoinGroupResponseData::duplicate);
+        syncs = new PendingResponses<>(timer, SyncGroupResponseData::errorCode, SyncGroupResponseData::duplicate);
     }
 
     /// A new group waits for `initialDelayMs` before its first rebalance.

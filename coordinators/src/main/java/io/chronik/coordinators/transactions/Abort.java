@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The transaction that is open since `startMs` is aborted, because its time is over. Its producer is fenced by a new
 /// epoch.
-record Abort(long startMs, short version) implements Question<Boolean> {
+record Abort(long startMs, short version) implements TransactionRequest<Boolean> {
     /// The answer tells whether it was still open.
     @Override
     public Decision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A producer is going to write to `partitions` in its transaction, which begins with that unless it is open.
 record AddPartitions(ProducerAndEpoch producer, Set<TopicPartition> partitions, short version)
-        implements Question<Boolean> {
+        implements TransactionRequest<Boolean> {
     /// The answer tells whether there were partitions to add.
     @Override
     public Decision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// With `version` 2 each end has an epoch of its own. So a request that comes again, because its answer was lost,
 /// can be told from the end of the next transaction; and an abort is taken whether or not anything was written, as
 /// the producer need not know that.
-record EndTransaction(ProducerAndEpoch producer, boolean commit, short version) implements Question<ProducerAndEpoch> {
+record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
+        implements TransactionRequest<ProducerAndEpoch> {
     @Override
     public Decision<ProducerAndEpoch> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
         if (known == null) throw Errors.INVALID_PRODUCER_ID_MAPPING.exception();

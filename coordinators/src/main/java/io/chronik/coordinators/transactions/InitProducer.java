@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// `expected` is given by a producer that goes on after an error; then nobody may have begun since (KIP-360). `version`
 /// is the transaction version of the cluster.
 record InitProducer(int timeoutMs, @Nullable ProducerAndEpoch expected, short version)
-        implements Question<ProducerAndEpoch> {
+        implements TransactionRequest<ProducerAndEpoch> {
     @Override
     public Decision<ProducerAndEpoch> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
         if (known == null) {

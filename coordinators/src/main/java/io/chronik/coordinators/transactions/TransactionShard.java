@@ -41,7 +41,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     /// @param version the transaction version of the cluster
     /// @param ending hears of each transaction that is ending, when that is committed
     /// @param timeOut asks for the transaction of an id to be aborted, because its time is over
-    record Surroundings(
+    record Context(
             TransactionSettings settings,
             IntSupplier version,
             BiConsumer<String, Transaction> ending,
@@ -53,7 +53,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private final TransactionMemory memory;
     private final CoordinatorTimer<CoordinatorRecord> timer;
     private final Time time;
-    private final Surroundings surroundings;
+    private final Context surroundings;
 
     /// Who waits for the end of an id's transaction, the first ones first.
     private final Map<String, List<CompletableFuture<Void>>> waiting = new HashMap<>();
@@ -64,10 +64,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private record Written(CoordinatorRecord record, Transaction transaction) {}
 
     TransactionShard(
-            SnapshotRegistry snapshots,
-            CoordinatorTimer<CoordinatorRecord> timer,
-            Time time,
-            Surroundings surroundings) {
+            SnapshotRegistry snapshots, CoordinatorTimer<CoordinatorRecord> timer, Time time, Context surroundings) {
         this.transactions = new TimelineHashMap<>(snapshots, 0);
         this.memory = new TransactionMemory(snapshots, surroundings.memory);
         this.timer = timer;
@@ -118,7 +115,8 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
 
     // ---- Questions ----
 
-    <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> ask(String id, Question<T> question, long freshProducerId) {
+    <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> ask(
+            String id, TransactionRequest<T> question, long freshProducerId) {
         return switch (question.decide(transactions.get(id), freshProducerId, time.milliseconds())) {
             case Answer<T>(T answer) -> unchanged(new Outcome.Decided<>(answer));
             case Change<T>(Transaction next, T answer) -> write(id, next, new Outcome.Decided<>(answer));

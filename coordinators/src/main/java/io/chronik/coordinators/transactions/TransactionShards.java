@@ -58,7 +58,7 @@ final class TransactionShards implements CoordinatorShards {
         }
     }
 
-    TransactionShards(ShardPorts ports, TransactionSettings settings, Services services, RuntimeParts parts) {
+    TransactionShards(ShardPorts ports, TransactionSettings settings, Services services, TransactionRuntime parts) {
         this.topic = settings.stateTopic().name();
         this.ports = ports;
         this.services = services;
@@ -67,7 +67,7 @@ final class TransactionShards implements CoordinatorShards {
                 ports,
                 settings,
                 metrics,
-                new TransactionShard.Surroundings(
+                new TransactionShard.Context(
                         settings, services.version, this::end, this::abortTimedOut, services.meter, services.memory));
     }
 
@@ -119,11 +119,12 @@ final class TransactionShards implements CoordinatorShards {
     // ---- Questions ----
 
     /// Answers when what was decided is committed. Waits no longer than `patienceMs` for the transaction before.
-    <T> CompletableFuture<T> ask(String id, Question<T> question, long patienceMs) {
+    <T> CompletableFuture<T> ask(String id, TransactionRequest<T> question, long patienceMs) {
         return ask(id, question, -1, ports.time().milliseconds() + patienceMs);
     }
 
-    private <T> CompletableFuture<T> ask(String id, Question<T> question, long freshProducerId, long untilMs) {
+    private <T> CompletableFuture<T> ask(
+            String id, TransactionRequest<T> question, long freshProducerId, long untilMs) {
         return runtime.scheduleWriteOperation(
                         question.getClass().getSimpleName(),
                         partitionOf(id),

@@ -45,7 +45,7 @@ public final class Transactions {
                 log,
                 new TransactionShards.Services(ids, markers, version, meter, memory),
                 CoordinatorThreads.of("transaction"),
-                RuntimeParts::threads);
+                TransactionRuntime::threads);
     }
 
     Transactions(
@@ -53,7 +53,7 @@ public final class Transactions {
             CoordinatorLog log,
             TransactionShards.Services services,
             CoordinatorThreads threads,
-            Function<org.apache.kafka.common.utils.Time, RuntimeParts> parts) {
+            Function<org.apache.kafka.common.utils.Time, TransactionRuntime> parts) {
         this.settings = settings;
         this.version = services.version();
         this.coordinator = new Coordinator<>(
@@ -154,11 +154,11 @@ public final class Transactions {
         }
     }
 
-    private <T> CompletableFuture<T> ask(String id, Question<T> question) {
+    private <T> CompletableFuture<T> ask(String id, TransactionRequest<T> question) {
         return ask(id, question, PATIENCE_MS);
     }
 
-    private <T> CompletableFuture<T> ask(String id, Question<T> question, long patienceMs) {
+    private <T> CompletableFuture<T> ask(String id, TransactionRequest<T> question, long patienceMs) {
         return id.isEmpty() ? refused(Errors.INVALID_REQUEST) : call(shards -> shards.ask(id, question, patienceMs));
     }
 

@@ -37,7 +37,7 @@ final class DecisionTable {
     }
 
     interface Request {
-        Question<?> of(ProducerAndEpoch producer);
+        TransactionRequest<?> of(ProducerAndEpoch producer);
     }
 
     private DecisionTable() {}
@@ -74,7 +74,7 @@ final class DecisionTable {
     }
 
     /// What is written is named by its state.
-    static String outcome(Question<?> question, @Nullable Transaction known) {
+    static String outcome(TransactionRequest<?> question, @Nullable Transaction known) {
         try {
             return switch (question.decide(known, RecordBatch.NO_PRODUCER_ID, NOW)) {
                 case Decision.Answer<?> _ -> "answered";

@@ -27,6 +27,6 @@ public final class LaneTransactions {
                 log,
                 new TransactionShards.Services(ids, markers, version, TransactionMeter.NONE),
                 LaneThreads.of(lanes, loads),
-                _ -> new RuntimeParts(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
+                _ -> new TransactionRuntime(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
     }
 }

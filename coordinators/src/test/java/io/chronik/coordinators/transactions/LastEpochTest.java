@@ -139,11 +139,11 @@ class LastEpochTest {
                 RAISING);
     }
 
-    private static <T> Decision<T> decided(Question<T> question, @Nullable Transaction known) {
+    private static <T> Decision<T> decided(TransactionRequest<T> question, @Nullable Transaction known) {
         return question.decide(known, NEXT_ID, NOW);
     }
 
-    private static <T> Decision.Change<T> changed(Question<T> question, @Nullable Transaction known) {
+    private static <T> Decision.Change<T> changed(TransactionRequest<T> question, @Nullable Transaction known) {
         return (Decision.Change<T>) decided(question, known);
     }
 

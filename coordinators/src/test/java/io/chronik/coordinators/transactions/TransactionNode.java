@@ -83,7 +83,7 @@ final class TransactionNode {
                         TransactionMeter.NONE,
                         memory),
                 LaneThreads.of(lanes::lane, lanes.lane()),
-                _ -> new RuntimeParts(_ -> new LaneEvents(lanes::lane), new LaneExecutor(lanes.lane())));
+                _ -> new TransactionRuntime(_ -> new LaneEvents(lanes::lane), new LaneExecutor(lanes.lane())));
     }
 
     private void elect() {

@@ -38,7 +38,7 @@ public final class CoordinatorTopic {
     private final InternalTopic topic;
     private final int nodeId;
     private final Lane lane;
-    private final NeededLevel level;
+    private final RequiredMetadataVersion level;
 
     /// The one under way, or the last one. Guarded by this.
     private CompletableFuture<Void> preparation = READY;
@@ -50,7 +50,7 @@ public final class CoordinatorTopic {
         this.topic = coordinator.topic();
         this.nodeId = nodeId;
         this.lane = lane;
-        this.level = new NeededLevel(metadata, topic.level(), topic.name());
+        this.level = new RequiredMetadataVersion(metadata, topic.level(), topic.name());
     }
 
     public Optional<TopicImage> image() {

@@ -7,7 +7,7 @@ import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.ApiHandler;
-import io.chronik.server.deputy.InnerWay;
+import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.metrics.MetricsSource;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.metrics.Traffic;
@@ -42,17 +42,17 @@ public final class NodeWatch implements AutoCloseable {
             Groups groups,
             Supplier<ClusterImage> image,
             PeerAddresses addresses,
-            InnerWay way) {}
+            InternalClient way) {}
 
     private final Ground ground;
-    private final GroupJournals journals = new GroupJournals();
-    private final GroupWatch groups;
+    private final GroupTimelines journals = new GroupTimelines();
+    private final GroupMonitor groups;
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile List<StatsSample> history = List.of();
 
     public NodeWatch(Ground ground) {
         this.ground = ground;
-        this.groups = new GroupWatch(ground, journals);
+        this.groups = new GroupMonitor(ground, journals);
     }
 
     public void start() {
@@ -62,7 +62,9 @@ public final class NodeWatch implements AutoCloseable {
     /// `handler`, seen by this where its requests matter here.
     public ApiHandler seeing(ApiKeys api, ApiHandler handler) {
         if (api == ApiKeys.DESCRIBE_LOG_DIRS) return request -> handler.handle(withVitals(request));
-        return Witness.APIS.contains(api) ? request -> handler.handle(new Witness(request, journals)) : handler;
+        return GroupEventRecorder.APIS.contains(api)
+                ? request -> handler.handle(new GroupEventRecorder(request, journals))
+                : handler;
     }
 
     /// Blocks.

@@ -8,7 +8,7 @@ import io.chronik.coordinators.groups.GroupStatus;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.deputy.Deputy;
+import io.chronik.server.impersonation.Impersonation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -141,7 +141,7 @@ final class PartitionEnds implements AutoCloseable {
     }
 
     private NodeClient wire() {
-        Map<String, Object> now = new HashMap<>(ground.way().clientProperties(Deputy.OF_NODE));
+        Map<String, Object> now = new HashMap<>(ground.way().clientProperties(Impersonation.OF_NODE));
         now.put("request.timeout.ms", PATIENCE_MS);
         if (!now.equals(properties)) close();
         properties = now;

@@ -1,0 +1,43 @@
+package io.chronik.server.coordinator;
+
+import io.chronik.metadata.MetadataLevels;
+import io.chronik.server.controller.ControllerRequests;
+import io.chronik.server.controller.MetadataService;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
+import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
+import org.apache.kafka.common.protocol.Errors;
+
+/// The level of the metadata that a coordinator can't do without. Its first request raises the cluster to it, which
+/// keeps out nodes of older releases from then on. Any thread.
+record RequiredMetadataVersion(MetadataService metadata, short level, String topic) {
+    private static final int TIMEOUT_MS = 15_000;
+
+    boolean isInForce() {
+        return MetadataLevels.inForce(metadata.image()) >= level;
+    }
+
+    /// Fails with COORDINATOR_NOT_AVAILABLE and a sentence that names a node that does not know the level, while
+    /// there is one.
+    CompletableFuture<Void> raise() {
+        if (isInForce()) return CompletableFuture.completedFuture(null);
+        UpdateFeaturesRequestData request = new UpdateFeaturesRequestData().setTimeoutMs(TIMEOUT_MS);
+        request.featureUpdates()
+                .add(new FeatureUpdateKey()
+                        .setFeature(MetadataLevels.FEATURE)
+                        .setMaxVersionLevel(level)
+                        .setUpgradeType(UpgradeType.UPGRADE.code()));
+        return metadata.ask(ControllerRequests.UPDATE_FEATURES, request).handle((answer, failure) -> {
+            if (failure != null) throw unavailable("The controller can't be asked: " + failure.getMessage());
+            if (answer.errorCode() != Errors.NONE.code()) throw unavailable(answer.errorMessage());
+            return null;
+        });
+    }
+
+    private CoordinatorNotAvailableException unavailable(String why) {
+        return new CoordinatorNotAvailableException(
+                topic + " has to wait until all nodes of the cluster know level " + level + ". " + why);
+    }
+}

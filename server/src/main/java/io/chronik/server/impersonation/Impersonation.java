@@ -1,0 +1,45 @@
+package io.chronik.server.impersonation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.utils.internals.SecurityUtils;
+import org.jspecify.annotations.Nullable;
+
+/// In whose name a node asks, and where that one is. It travels as the client id, which only an internal listener
+/// takes for more than a name: whoever reaches that is a node. Quotas, groups and the audit log see `client` instead.
+public record Impersonation(KafkaPrincipal principal, InetAddress from, String client) {
+    /// For which no rule counts. No login gives a principal of this type.
+    public static final Impersonation OF_NODE =
+            new Impersonation(new KafkaPrincipal("Node", "self"), InetAddress.getLoopbackAddress(), "chronik-node");
+
+    private static final String BEGINNING = "chronik-for-";
+    private static final HexFormat HEX = HexFormat.of();
+
+    boolean isOfNode() {
+        return principal.equals(OF_NODE.principal);
+    }
+
+    String clientId() {
+        return BEGINNING + HEX.formatHex(from.getAddress()) + "-"
+                + HEX.formatHex(principal.toString().getBytes(UTF_8)) + "-" + client;
+    }
+
+    static Optional<Impersonation> of(@Nullable String clientId) {
+        if (clientId == null || !clientId.startsWith(BEGINNING)) return Optional.empty();
+        String[] parts = clientId.substring(BEGINNING.length()).split("-", 3);
+        if (parts.length < 3) return Optional.empty();
+        try {
+            return Optional.of(new Impersonation(
+                    SecurityUtils.parseKafkaPrincipal(new String(HEX.parseHex(parts[1]), UTF_8)),
+                    InetAddress.getByAddress(HEX.parseHex(parts[0])),
+                    parts[2]));
+        } catch (IllegalArgumentException | UnknownHostException none) {
+            return Optional.empty();
+        }
+    }
+}

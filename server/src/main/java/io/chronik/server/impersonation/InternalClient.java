@@ -1,0 +1,80 @@
+package io.chronik.server.impersonation;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.server.config.HostPort;
+import io.chronik.server.net.Encryption;
+import io.chronik.server.tls.InterNodeTls;
+import java.security.KeyStore;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import javax.net.ssl.SSLEngine;
+import org.apache.kafka.common.security.auth.SslEngineFactory;
+import org.jspecify.annotations.Nullable;
+
+/// How Kafka's clients get into the cluster from within a node: by the internal listeners, beginning with its `own`.
+public record InternalClient(HostPort own, InterNodeTls tls) {
+    private static final int TIMEOUT_MS = 5_000;
+    private static final String KEYS = "chronik.nodes.tls";
+
+    /// For any kind of client. They are others once the cluster takes TLS only.
+    public Map<String, Object> clientProperties(Impersonation deputy) {
+        Map<String, Object> all = new HashMap<>();
+        all.put("bootstrap.servers", own.toString());
+        all.put("client.id", deputy.clientId());
+        all.put("default.api.timeout.ms", TIMEOUT_MS);
+        all.put("request.timeout.ms", TIMEOUT_MS);
+        all.put("enable.metrics.push", false);
+        all.put("metric.reporters", "");
+        if (tls.mode() == Encryption.Mode.REQUIRED) {
+            all.put("security.protocol", "SSL");
+            all.put("ssl.engine.factory.class", Engines.class);
+            all.put(KEYS, tls);
+        }
+        return all;
+    }
+
+    /// Gives a client the node's keys as they are when it connects.
+    public static final class Engines implements SslEngineFactory {
+        private @Nullable InterNodeTls tls;
+
+        @Override
+        public void configure(Map<String, ?> properties) {
+            tls = (InterNodeTls) properties.get(KEYS);
+        }
+
+        @Override
+        public SSLEngine createClientSslEngine(String host, int port, String identification) {
+            return requireNonNull(tls).checkingEngine();
+        }
+
+        @Override
+        public SSLEngine createServerSslEngine(String host, int port) {
+            throw new UnsupportedOperationException("for clients only");
+        }
+
+        @Override
+        public boolean shouldBeRebuilt(Map<String, Object> properties) {
+            return false;
+        }
+
+        @Override
+        public Set<String> reconfigurableConfigs() {
+            return Set.of();
+        }
+
+        @Override
+        public @Nullable KeyStore keystore() {
+            return null;
+        }
+
+        @Override
+        public @Nullable KeyStore truststore() {
+            return null;
+        }
+
+        @Override
+        public void close() {}
+    }
+}

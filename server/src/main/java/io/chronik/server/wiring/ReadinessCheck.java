@@ -1,0 +1,42 @@
+package io.chronik.server.wiring;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.membership.ControllerSession;
+import io.chronik.server.partitions.PartitionRegistry;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What a node that belongs to a cluster waits for before it serves clients: somebody who controls the cluster, its
+/// registration, its own logs, and that the controller counts on it.
+///
+/// @param missingController why there is no controller, if there is none
+public record ReadinessCheck(
+        int nodeId,
+        MetadataService metadata,
+        PartitionRegistry registry,
+        Supplier<Optional<String>> missingController,
+        NodeMembership membership) {
+
+    public Optional<String> obstacle() {
+        int controller = metadata.controllerId();
+        if (controller >= 0 && membership.serving()) return Optional.empty();
+        Optional<String> missing = missingController.get();
+        if (missing.isPresent()) return missing;
+        if (controller < 0) return Optional.of("no controller; an election is under way");
+        if (membership.nodeEpoch() == ControllerSession.NO_EPOCH)
+            return Optional.of("waiting for the controller, node " + controller + ", to register this node");
+        int assigned = assigned(metadata.image());
+        int open = registry.all().size() + registry.offlineCount();
+        if (open < assigned) return Optional.of("recovering logs: " + open + " of " + assigned + " are open");
+        return Optional.of("the controller, node " + controller + ", does not count on this node or does not answer");
+    }
+
+    private int assigned(ClusterImage image) {
+        return image.topicsById().values().stream()
+                .mapToInt(topic -> (int) topic.partitions().stream()
+                        .filter(partition -> partition.replicas().contains(nodeId))
+                        .count())
+                .sum();
+    }
+}

@@ -1,0 +1,24 @@
+package io.chronik.server.wiring;
+
+import io.chronik.replication.BelievedTime;
+import io.chronik.replication.WallClock;
+import java.util.concurrent.TimeUnit;
+
+/// The clock of this machine. Any thread.
+final class SystemClock implements WallClock {
+    private final BelievedTime believed = new BelievedTime(System.currentTimeMillis(), steadyMs());
+
+    @Override
+    public long nowMs() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
+    public synchronized long believedMs() {
+        return believed.at(System.currentTimeMillis(), steadyMs());
+    }
+
+    private static long steadyMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+}

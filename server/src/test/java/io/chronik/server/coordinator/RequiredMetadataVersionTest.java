@@ -1,0 +1,56 @@
+package io.chronik.server.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataLevels;
+import io.chronik.server.controller.InMemoryMetadata;
+import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
+import org.junit.jupiter.api.Test;
+
+class RequiredMetadataVersionTest {
+    @Test
+    void theFirstRequestRaisesTheCluster() {
+        // Given
+        InMemoryMetadata metadata = new InMemoryMetadata();
+        RequiredMetadataVersion level = new RequiredMetadataVersion(metadata, MetadataLevels.TRANSACTIONS, "topic");
+        assertThat(level.isInForce()).isFalse();
+
+        // When
+        level.raise().join();
+
+        // Then
+        assertThat(level.isInForce()).isTrue();
+        assertThat(MetadataLevels.inForce(metadata.image())).isEqualTo(MetadataLevels.TRANSACTIONS);
+    }
+
+    @Test
+    void aNodeOfAnOlderReleaseIsNamed() {
+        // Given
+        InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY, MetadataLevels.Known.FIRST_ONLY);
+        RequiredMetadataVersion level = new RequiredMetadataVersion(metadata, MetadataLevels.TRANSACTIONS, "topic");
+
+        // When
+        Throwable refusal = level.raise().exceptionNow();
+
+        // Then
+        assertThat(CoordinatorRequest.causeOf(refusal))
+                .isInstanceOf(CoordinatorNotAvailableException.class)
+                .hasMessageContaining("Node 1 knows level 1");
+        assertThat(level.isInForce()).isFalse();
+    }
+
+    @Test
+    void groupsNeedNothing() {
+        // Given
+        InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY, MetadataLevels.Known.FIRST_ONLY);
+
+        // When
+        new RequiredMetadataVersion(metadata, MetadataLevels.FIRST, "topic")
+                .raise()
+                .join();
+
+        // Then
+        assertThat(metadata.asked).isEmpty();
+    }
+}
