@@ -69,4 +69,9 @@ public record HttpConfig(List<String> hosts, List<Subnet> trustedProxies, String
         if (!problems.isEmpty()) throw new ConfigProblem(problems);
         return new HttpConfig(settings.list(HOSTS), List.copyOf(proxies), prefix);
     }
+
+    /// Whether `chronik.http.listener` starts with `https://`.
+    static boolean isHttps(NodeSettings settings) {
+        return settings.text("chronik.http.listener").orElse("").startsWith("https://");
+    }
 }

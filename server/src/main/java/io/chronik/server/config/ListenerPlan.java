@@ -63,7 +63,7 @@ final class ListenerPlan {
         }
         if (internal == null)
             internal = listener(internalName(), besideClients(internalByItself, bound), advertised.get(internalName()));
-        boolean httpIsSecure = isHttps(settings) && needsCertificate("HTTP");
+        boolean httpIsSecure = HttpConfig.isHttps(settings) && needsCertificate("HTTP");
         if (http != null) http = guarded("chronik.http.listener", http, httpIsSecure, LOOPBACK);
         if (clients.isEmpty())
             problems.add("listeners has no listener for clients; add one, as PLAINTEXT://127.0.0.1:9092");
@@ -72,10 +72,6 @@ final class ListenerPlan {
         checkAdvertised(advertised, bound);
         checkPorts(clients, internal, http);
         return new Listeners(clients, internal, http);
-    }
-
-    static boolean isHttps(NodeSettings settings) {
-        return settings.text("chronik.http.listener").orElse("").startsWith("https://");
     }
 
     private boolean httpIsOff() {

@@ -35,7 +35,7 @@ public record NodeConfig(
 
     /// Whether HTTP is served over TLS, by `chronik.http.listener=https://...`.
     public boolean httpIsEncrypted() {
-        return ListenerPlan.isHttps(settings);
+        return HttpConfig.isHttps(settings);
     }
 
     /// Bounds on what connections may use. `maxQueuedBytes` -1 leaves it to the node; `idleMs` -1 keeps idle ones open.

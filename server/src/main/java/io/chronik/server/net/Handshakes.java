@@ -3,11 +3,4 @@ package io.chronik.server.net;
 /// What the TLS handshakes of a listener share.
 ///
 /// @param maxMs for the first bytes to arrive
-record Handshakes(Encryption encryption, TlsRefusals refusals, long maxMs) {
-    static Handshakes ofKafka(String listener, Encryption encryption, NetShared shared) {
-        return new Handshakes(
-                encryption,
-                new TlsRefusals(listener, shared.metrics()),
-                shared.settings().introductionMs());
-    }
-}
+record Handshakes(Encryption encryption, TlsRefusals refusals, long maxMs) {}

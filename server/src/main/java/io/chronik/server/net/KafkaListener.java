@@ -45,7 +45,10 @@ public final class KafkaListener {
             Function<EventLoop, LoopConnections> connectionsOf)
             throws BindFailure {
         int high = shared.settings().sendBufferHighBytes();
-        Handshakes handshakes = Handshakes.ofKafka(name, security.encryption(), shared);
+        Handshakes handshakes = new Handshakes(
+                security.encryption(),
+                new TlsRefusals(name, shared.metrics()),
+                shared.settings().introductionMs());
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(high / 4, high))
                 .childHandler(new ChannelInitializer<>() {
