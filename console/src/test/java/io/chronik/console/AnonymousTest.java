@@ -3,8 +3,8 @@ package io.chronik.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeConfigLoader;
-import io.chronik.server.config.StartFlags;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.NodeConfigLoader;
-import io.chronik.server.config.StartFlags;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
 import io.chronik.server.tls.TestCa;
 import io.chronik.server.tls.TestCa.Identity;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.NodeConfigLoader;
-import io.chronik.server.config.StartFlags;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;

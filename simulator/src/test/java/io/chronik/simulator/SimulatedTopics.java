@@ -8,7 +8,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.metadata.controller.FeatureUpdates;
+import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;

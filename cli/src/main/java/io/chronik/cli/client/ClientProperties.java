@@ -2,9 +2,9 @@ package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
 import io.chronik.metadata.config.Placeholder;
-import io.chronik.server.config.ConfigProviders;
-import io.chronik.server.config.ConfigProviders.Resolution;
-import io.chronik.server.config.Suggestion;
+import io.chronik.server.config.loader.ConfigProviders;
+import io.chronik.server.config.loader.ConfigProviders.Resolution;
+import io.chronik.server.config.loader.Suggestion;
 import io.chronik.server.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -50,7 +50,7 @@ public record ControllerSettings(
     }
 
     /// What is in force for topics, wherever it was set; settings of single nodes do not count for topics.
-    EffectiveConfig effective(ConfigCatalog catalog, ClusterImage image) {
+    public EffectiveConfig effective(ConfigCatalog catalog, ClusterImage image) {
         return new EffectiveConfig(catalog, image, NO_NODE, brokerProperties);
     }
 

@@ -9,7 +9,7 @@ public record Decision<R>(List<Command> commands, R reply) {
         commands = List.copyOf(commands);
     }
 
-    static <R> Decision<R> none(R reply) {
+    public static <R> Decision<R> none(R reply) {
         return new Decision<>(List.of(), reply);
     }
 }

@@ -1,7 +1,7 @@
 package io.chronik.security.sasl;
 
 import io.chronik.security.sasl.Jwt.Malformed;
-import io.chronik.server.config.SaslConfig.Bearer;
+import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;

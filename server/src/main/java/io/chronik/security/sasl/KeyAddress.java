@@ -1,6 +1,6 @@
 package io.chronik.security.sasl;
 
-import io.chronik.server.net.HandshakeFailure;
+import io.chronik.server.net.tls.HandshakeFailure;
 import io.chronik.server.tls.HttpsSocketFactory;
 import io.chronik.server.tls.InvalidKeysException;
 import java.io.IOException;

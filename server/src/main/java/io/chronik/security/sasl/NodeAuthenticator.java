@@ -2,8 +2,8 @@ package io.chronik.security.sasl;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import io.chronik.server.config.SaslConfig;
-import io.chronik.server.config.SaslConfig.Bearer;
+import io.chronik.server.config.sasl.SaslConfig;
+import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import io.chronik.server.tls.InvalidKeysException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;

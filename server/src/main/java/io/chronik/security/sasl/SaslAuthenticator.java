@@ -1,7 +1,7 @@
 package io.chronik.security.sasl;
 
+import io.chronik.server.logging.LogGate;
 import io.chronik.server.net.IdentifiedConnection;
-import io.chronik.server.net.LogGate;
 import io.chronik.server.net.Login;
 import io.chronik.server.net.RequestHandler;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.chronik.security.sasl;
 
-import io.chronik.server.config.SaslConfig;
+import io.chronik.server.config.sasl.SaslConfig;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

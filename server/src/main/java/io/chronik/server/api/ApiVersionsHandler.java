@@ -1,7 +1,7 @@
 package io.chronik.server.api;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.controller.FeatureUpdates;
+import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.api.Apis.Range;
 import io.chronik.server.net.ClientRequest;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import org.apache.kafka.common.resource.ResourceType;
 /// What can be done with a resource, as the bit fields of Metadata and Describe answers (KIP-430). Where rules count,
 /// an answer gets those that the client may do.
 public final class AuthorizedOperations {
-    static final int NOT_ASKED = Integer.MIN_VALUE;
+    public static final int NOT_ASKED = Integer.MIN_VALUE;
 
     /// Those that exist for each kind of resource.
     public static final Map<ResourceType, Set<AclOperation>> OF = Map.of(
@@ -45,8 +45,8 @@ public final class AuthorizedOperations {
             ResourceType.USER,
             Set.of(AclOperation.CREATE_TOKENS, AclOperation.DESCRIBE_TOKENS));
 
-    static final int TOPIC = all(ResourceType.TOPIC);
-    static final int CLUSTER = all(ResourceType.CLUSTER);
+    public static final int TOPIC = all(ResourceType.TOPIC);
+    public static final int CLUSTER = all(ResourceType.CLUSTER);
 
     private AuthorizedOperations() {}
 

@@ -8,11 +8,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 
 /// Answers requests whose work is done elsewhere.
-final class Replies {
+public final class Replies {
     private Replies() {}
 
     /// Replies once, with what `work` comes to or with its failure.
-    static <T> void reply(
+    public static <T> void reply(
             ClientRequest request,
             CompletableFuture<T> work,
             Function<? super T, ? extends AbstractResponse> response) {

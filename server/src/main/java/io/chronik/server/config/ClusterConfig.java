@@ -63,7 +63,7 @@ public record ClusterConfig(
         return new TreeMap<>(founders);
     }
 
-    static ClusterConfig of(
+    public static ClusterConfig of(
             NodeSettings settings,
             Map<Integer, HostPort> founders,
             List<HostPort> members,

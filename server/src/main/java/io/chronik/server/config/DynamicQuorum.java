@@ -16,7 +16,7 @@ public record DynamicQuorum(Role role, int listId, @Nullable HostPort ownAddress
     /// The candidacy of a node that bootstraps by another rule. It is the default of the field on the wire.
     public static final int OTHER_RULE = Integer.MIN_VALUE;
 
-    static final DynamicQuorum UNUSED = new DynamicQuorum(Role.UNUSED, OTHER_RULE, null);
+    public static final DynamicQuorum UNUSED = new DynamicQuorum(Role.UNUSED, OTHER_RULE, null);
 
     public enum Role {
         /// The node is alone, or has `controller.quorum.voters`.
@@ -35,7 +35,7 @@ public record DynamicQuorum(Role role, int listId, @Nullable HostPort ownAddress
     }
 
     /// Independent of order and case. Odd, so it is neither of the two constants.
-    static int listId(Collection<HostPort> list) {
+    public static int listId(Collection<HostPort> list) {
         CRC32 checksum = new CRC32();
         list.stream()
                 .map(address -> address.toString().toLowerCase(Locale.ROOT) + ",")

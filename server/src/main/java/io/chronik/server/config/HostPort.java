@@ -31,18 +31,18 @@ public record HostPort(String host, int port) {
     }
 
     /// Whether only processes of this machine can connect. Asks the resolver for names other than localhost.
-    boolean isLoopback() throws UnknownHostException {
+    public boolean isLoopback() throws UnknownHostException {
         if (isWildcard()) return false;
         if (host.toLowerCase(Locale.ROOT).equals("localhost")) return true;
         return InetAddress.getByName(host).isLoopbackAddress();
     }
 
     /// Whether the host is written as a loopback address. Asks no resolver.
-    boolean isLocal() {
+    public boolean isLocal() {
         return host.equalsIgnoreCase("localhost") || host.startsWith("127.") || host.equals("::1");
     }
 
-    HostPort plus(int portOffset) {
+    public HostPort plus(int portOffset) {
         return port == 0 ? this : new HostPort(host, port + portOffset);
     }
 

@@ -71,7 +71,7 @@ public record HttpConfig(List<String> hosts, List<Subnet> trustedProxies, String
     }
 
     /// Whether `chronik.http.listener` starts with `https://`.
-    static boolean isHttps(NodeSettings settings) {
+    public static boolean isHttps(NodeSettings settings) {
         return settings.text("chronik.http.listener").orElse("").startsWith("https://");
     }
 }

@@ -16,7 +16,7 @@ public record Listeners(
         return Optional.ofNullable(http);
     }
 
-    Listeners withInternalAdvertised(HostPort address) {
+    public Listeners withInternalAdvertised(HostPort address) {
         Listener known = new Listener(internal.name(), internal.securityProtocol(), internal.bind(), address);
         return new Listeners(clients, known, http);
     }

@@ -24,7 +24,7 @@ public final class NodeSettings {
     }
 
     /// While a configuration is checked: whoever asks for one of `refused` gets a [RefusedSetting].
-    NodeSettings(KafkaConfigCatalog catalog, Map<String, String> set, Set<String> refused) {
+    public NodeSettings(KafkaConfigCatalog catalog, Map<String, String> set, Set<String> refused) {
         this.catalog = catalog;
         this.set = Collections.unmodifiableMap(new TreeMap<>(set));
         this.refused = Set.copyOf(refused);
@@ -41,7 +41,7 @@ public final class NodeSettings {
     }
 
     /// The same, but what was set for `NAME` with `prefix` before it counts instead.
-    NodeSettings under(String prefix) {
+    public NodeSettings under(String prefix) {
         Map<String, String> merged = new TreeMap<>(set);
         set.forEach((name, value) -> {
             if (name.startsWith(prefix)) merged.put(name.substring(prefix.length()), value);

@@ -11,7 +11,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 
 /// A setting for one listener, or for one mechanism on it: `listener.name.NAME.[MECHANISM.]BASE`.
-record OneListener(String listener, String mechanism, String base) {
+public record OneListener(String listener, String mechanism, String base) {
     private static final Pattern NAME = Pattern.compile(
             "listener\\.name\\.([^.]+)\\.(?:(plain|scram-sha-256|scram-sha-512|oauthbearer|gssapi)\\.)?(.+)",
             Pattern.CASE_INSENSITIVE);
@@ -30,7 +30,7 @@ record OneListener(String listener, String mechanism, String base) {
             "org.apache.kafka.common.security.scram.internals.ScramServerCallbackHandler");
 
     /// What is done with it: `Honoured` under [#keptName].
-    record Verdict(Treatment treatment, Optional<String> problem) {
+    public record Verdict(Treatment treatment, Optional<String> problem) {
         static Verdict ignored(String reason) {
             return new Verdict(new Treatment.Ignored(reason), Optional.empty());
         }
@@ -44,7 +44,7 @@ record OneListener(String listener, String mechanism, String base) {
         }
     }
 
-    static Optional<OneListener> of(String name) {
+    public static Optional<OneListener> of(String name) {
         Matcher parts = NAME.matcher(name);
         if (!parts.matches()) return Optional.empty();
         String mechanism = parts.group(2) == null ? "" : parts.group(2).toLowerCase(Locale.ROOT);
@@ -52,11 +52,11 @@ record OneListener(String listener, String mechanism, String base) {
     }
 
     /// As [NodeSettings#ofListener] looks for it.
-    String keptName() {
+    public String keptName() {
         return "listener.name." + listener + "." + (mechanism.isEmpty() ? "" : mechanism + ".") + base;
     }
 
-    Verdict verdict(KafkaConfigCatalog catalog, String value) {
+    public Verdict verdict(KafkaConfigCatalog catalog, String value) {
         if (base.equals("principal.builder.class"))
             return value.strip().equals(DefaultKafkaPrincipalBuilder.class.getName())
                     ? Verdict.ignored("it names the default")

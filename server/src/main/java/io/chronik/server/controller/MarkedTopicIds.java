@@ -1,6 +1,6 @@
 package io.chronik.server.controller;
 
-import io.chronik.metadata.controller.TopicIds;
+import io.chronik.metadata.controller.topics.TopicIds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;

@@ -2,7 +2,7 @@ package io.chronik.server.controller;
 
 import io.chronik.metadata.MetadataLevels;
 import io.chronik.metadata.NodeImage;
-import io.chronik.metadata.controller.Registration;
+import io.chronik.metadata.controller.nodes.Registration;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;

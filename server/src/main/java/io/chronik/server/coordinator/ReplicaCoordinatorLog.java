@@ -7,7 +7,7 @@ import io.chronik.log.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.TransactionGate;
+import io.chronik.server.api.records.TransactionGate;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.partitions.TopicSettingsSource;

@@ -2,7 +2,7 @@ package io.chronik.server.fetch;
 
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.net.SliceRecords;
+import io.chronik.server.net.response.SliceRecords;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;

@@ -2,7 +2,7 @@ package io.chronik.server.groups;
 
 import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.groups.Groups;
-import io.chronik.metadata.controller.FeatureUpdates;
+import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorApis;

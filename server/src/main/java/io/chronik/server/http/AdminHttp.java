@@ -2,9 +2,9 @@ package io.chronik.server.http;
 
 import io.chronik.admin.Json;
 import io.chronik.server.config.HttpConfig;
-import io.chronik.server.net.BindFailure;
-import io.chronik.server.net.Encryption;
 import io.chronik.server.net.NetListener;
+import io.chronik.server.net.tls.Encryption;
+import io.chronik.server.net.transport.BindFailure;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.chronik.server.http;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.HttpPort.Limits;
 import io.chronik.server.http.HttpPort.Shared;
-import io.chronik.server.net.Encryption.Mode;
+import io.chronik.server.net.tls.Encryption.Mode;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

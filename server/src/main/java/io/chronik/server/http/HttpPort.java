@@ -1,11 +1,11 @@
 package io.chronik.server.http;
 
 import io.chronik.server.http.AdminHttp.Content;
-import io.chronik.server.net.BindFailure;
-import io.chronik.server.net.Encryption;
 import io.chronik.server.net.NetListener;
-import io.chronik.server.net.OtherPort;
-import io.chronik.server.net.TlsRefusals;
+import io.chronik.server.net.listener.OtherPort;
+import io.chronik.server.net.tls.Encryption;
+import io.chronik.server.net.tls.TlsRefusals;
+import io.chronik.server.net.transport.BindFailure;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;

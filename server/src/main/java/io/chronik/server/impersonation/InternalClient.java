@@ -3,7 +3,7 @@ package io.chronik.server.impersonation;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.server.config.HostPort;
-import io.chronik.server.net.Encryption;
+import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.tls.InterNodeTls;
 import java.security.KeyStore;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.chronik.server.config.DynamicQuorum.Role;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.membership.Formation.Answer;
 import io.chronik.server.membership.Formation.Next;
-import io.chronik.server.quorum.NewNode;
+import io.chronik.server.quorum.directory.NewNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

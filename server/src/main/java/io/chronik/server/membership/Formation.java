@@ -2,8 +2,8 @@ package io.chronik.server.membership;
 
 import io.chronik.server.config.DynamicQuorum;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.quorum.DataDirectoryRefused;
-import io.chronik.server.quorum.NewNode;
+import io.chronik.server.quorum.directory.DataDirectoryRefused;
+import io.chronik.server.quorum.directory.NewNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

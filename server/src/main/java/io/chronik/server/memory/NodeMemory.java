@@ -11,7 +11,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataCosts;
-import io.chronik.server.net.LogGate;
+import io.chronik.server.logging.LogGate;
 import io.chronik.server.quorum.ImageListener;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -3,14 +3,14 @@ package io.chronik.server.metrics;
 import io.chronik.coordinators.transactions.TransactionMeter;
 import io.chronik.security.quota.ThrottleMeter;
 import io.chronik.security.sasl.AuthenticationMeter;
-import io.chronik.server.api.FetchMeter;
-import io.chronik.server.api.ProduceMeter;
+import io.chronik.server.api.records.FetchMeter;
+import io.chronik.server.api.records.ProduceMeter;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.net.NetListener;
 import io.chronik.server.partitions.LeadershipListener;
-import io.chronik.server.quorum.MeteredTransport;
-import io.chronik.server.quorum.RaftTransport;
+import io.chronik.server.quorum.transport.MeteredTransport;
+import io.chronik.server.quorum.transport.RaftTransport;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.sentinel.SentinelMeter;
 import io.chronik.server.tls.CertificateMeter;
@@ -80,7 +80,7 @@ public final class NodeMetrics {
         memory = limited::uses;
     }
 
-    /// For [io.chronik.server.net.Network].
+    /// For [io.chronik.server.net.listener.Network].
     public NetListener network() {
         return requests;
     }

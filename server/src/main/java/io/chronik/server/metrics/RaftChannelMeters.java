@@ -1,6 +1,6 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.quorum.MeteredTransport;
+import io.chronik.server.quorum.transport.MeteredTransport;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiMessage;

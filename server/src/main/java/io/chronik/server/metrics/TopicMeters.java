@@ -1,7 +1,7 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.api.FetchMeter;
-import io.chronik.server.api.ProduceMeter;
+import io.chronik.server.api.records.FetchMeter;
+import io.chronik.server.api.records.ProduceMeter;
 import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -9,7 +9,7 @@ public abstract class ForwardedRequest implements ClientRequest {
     /// As it came to this layer.
     protected final ClientRequest request;
 
-    protected ForwardedRequest(ClientRequest request) {
+    public ForwardedRequest(ClientRequest request) {
         this.request = request;
     }
 

@@ -10,7 +10,7 @@ public record MaxPerAddress(int usual, Map<InetAddress, Integer> exceptions) {
         exceptions = Map.copyOf(exceptions);
     }
 
-    int of(InetAddress peer) {
+    public int of(InetAddress peer) {
         return exceptions.isEmpty() ? usual : exceptions.getOrDefault(peer, usual);
     }
 }

@@ -49,7 +49,7 @@ public record NetSettings(
     }
 
     /// How long a peer may take to say who it is: as long as one frame, and never more than ten seconds.
-    long introductionMs() {
+    public long introductionMs() {
         return Math.min(MAX_INTRODUCTION_MS, frameMs);
     }
 

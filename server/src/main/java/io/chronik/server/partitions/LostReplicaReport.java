@@ -1,6 +1,6 @@
 package io.chronik.server.partitions;
 
-import io.chronik.metadata.controller.LostReplicas;
+import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.server.controller.ControllerChannel;
 import java.util.Collection;
 import java.util.EnumSet;

@@ -2,9 +2,9 @@ package io.chronik.server.peer;
 
 import io.chronik.server.config.HostPort;
 import io.chronik.server.liveness.SilenceClock;
-import io.chronik.server.net.Dialer;
-import io.chronik.server.net.EventLoops;
-import io.chronik.server.net.OutgoingTls;
+import io.chronik.server.net.tls.OutgoingTls;
+import io.chronik.server.net.transport.Dialer;
+import io.chronik.server.net.transport.EventLoops;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.chronik.server.quota;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.chronik.metadata.controller.PartitionQuota;
+import io.chronik.metadata.controller.topics.PartitionQuota;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.server.quota.QuotaTable.Quota;

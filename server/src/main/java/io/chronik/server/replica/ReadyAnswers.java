@@ -7,7 +7,7 @@ import io.chronik.log.LogView;
 import io.chronik.log.OffsetOutOfRange;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.net.SliceRecords;
+import io.chronik.server.net.response.SliceRecords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

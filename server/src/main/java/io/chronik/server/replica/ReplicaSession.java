@@ -3,7 +3,7 @@ package io.chronik.server.replica;
 import io.chronik.base.Lane;
 import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.PartitionLookup;
+import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.chronik.server.startup;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.quorum.NodeProperties;
+import io.chronik.server.quorum.directory.NodeProperties;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

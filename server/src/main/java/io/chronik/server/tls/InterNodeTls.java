@@ -1,9 +1,9 @@
 package io.chronik.server.tls;
 
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.Encryption;
-import io.chronik.server.net.HandshakeFailure;
-import io.chronik.server.net.OutgoingTls;
+import io.chronik.server.net.tls.Encryption;
+import io.chronik.server.net.tls.HandshakeFailure;
+import io.chronik.server.net.tls.OutgoingTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;

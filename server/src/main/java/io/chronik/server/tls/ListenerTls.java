@@ -1,7 +1,7 @@
 package io.chronik.server.tls;
 
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.Encryption;
+import io.chronik.server.net.tls.Encryption;
 import io.netty.handler.ssl.SslContext;
 import java.net.InetAddress;
 import javax.net.ssl.SSLSession;

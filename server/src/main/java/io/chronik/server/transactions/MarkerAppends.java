@@ -4,7 +4,7 @@ import io.chronik.coordinators.groups.Groups;
 import io.chronik.log.EndMarker;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.api.PartitionLookup;
+import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;

@@ -6,7 +6,7 @@ import io.chronik.coordinators.transactions.Transaction;
 import io.chronik.coordinators.transactions.Transactions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.api.TransactionGate;
+import io.chronik.server.api.records.TransactionGate;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.peer.PeerNetwork;
 import java.util.Map;

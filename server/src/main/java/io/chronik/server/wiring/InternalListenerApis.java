@@ -1,17 +1,17 @@
 package io.chronik.server.wiring;
 
-import io.chronik.metadata.controller.FeatureUpdates;
+import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.ControllerHandlers;
-import io.chronik.server.api.DescribeClusterHandler;
 import io.chronik.server.api.Guard;
 import io.chronik.server.api.LongRequests;
-import io.chronik.server.api.NodeHandlers;
-import io.chronik.server.api.PartitionLookup;
-import io.chronik.server.api.RaftHandler;
+import io.chronik.server.api.cluster.ControllerHandlers;
+import io.chronik.server.api.cluster.DescribeClusterHandler;
+import io.chronik.server.api.internal.NodeHandlers;
+import io.chronik.server.api.internal.RaftHandler;
+import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.lane.Strands;

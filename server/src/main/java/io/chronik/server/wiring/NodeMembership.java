@@ -4,7 +4,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
-import io.chronik.server.net.Network;
+import io.chronik.server.net.listener.Network;
 import io.chronik.server.partitions.LossReport;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.security.sasl.BearerTokens.Valid;
 import io.chronik.security.sasl.Jwt.Malformed;
-import io.chronik.server.config.SaslConfig.Bearer;
+import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import io.chronik.server.security.Spoilt;
 import java.io.IOException;
 import java.net.URI;

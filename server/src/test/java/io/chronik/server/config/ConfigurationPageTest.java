@@ -3,6 +3,8 @@ package io.chronik.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.server.config.HttpConfig;
 import io.chronik.server.http.AdminHttp.Content;
-import io.chronik.server.net.Encryption;
 import io.chronik.server.net.NetListener;
+import io.chronik.server.net.tls.Encryption;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

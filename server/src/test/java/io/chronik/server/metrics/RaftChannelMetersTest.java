@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.server.quorum.MetadataLog;
-import io.chronik.server.quorum.RaftTransport;
+import io.chronik.server.quorum.transport.RaftTransport;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

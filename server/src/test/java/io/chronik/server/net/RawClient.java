@@ -34,7 +34,7 @@ public final class RawClient implements AutoCloseable {
     }
 
     /// Through a socket that is connected already.
-    RawClient(Socket connected) throws IOException {
+    public RawClient(Socket connected) throws IOException {
         socket = connected;
         in = new DataInputStream(socket.getInputStream());
     }

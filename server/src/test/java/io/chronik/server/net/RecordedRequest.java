@@ -3,6 +3,7 @@ package io.chronik.server.net;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.net.response.SliceRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;

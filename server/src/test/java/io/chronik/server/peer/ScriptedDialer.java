@@ -2,8 +2,8 @@ package io.chronik.server.peer;
 
 import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.net.Dialer;
-import io.chronik.server.net.Wire;
+import io.chronik.server.net.transport.Dialer;
+import io.chronik.server.net.transport.Wire;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 public final class ScriptedLog implements MetadataLog {
     private record Waiting(long index, CompletableFuture<Void> applied) {}
 
-    final List<Leader> gone = new ArrayList<>();
+    public final List<Leader> gone = new ArrayList<>();
 
     private final List<Waiting> waiting = new ArrayList<>();
     private Leader leader = new Leader(Leader.NONE, 0);

@@ -15,7 +15,7 @@ import io.chronik.replication.FetchPoint;
 import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
-import io.chronik.server.api.PartitionLookup;
+import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.lane.VirtualTime;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
-import io.chronik.server.api.PartitionLookup;
+import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.lane.Strands;
 import java.io.ByteArrayOutputStream;

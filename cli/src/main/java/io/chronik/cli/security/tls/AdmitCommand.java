@@ -4,7 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.server.quorum.NodeProperties;
+import io.chronik.server.quorum.directory.NodeProperties;
 import io.chronik.server.tls.ClusterTls;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.metadata.controller.configs;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,145 @@
+package io.chronik.metadata.controller.topics;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.ImageSnapshot;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.memory.MemoryLimits;
+import io.chronik.metadata.memory.MetadataAdmission;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+
+/// CreatePartitions: topics grow, never shrink. New partitions get as many replicas as partition 0 has.
+public final class CreatePartitions {
+    private final ClusterImage image;
+    private final List<Command> commands = new ArrayList<>();
+
+    private final PartitionQuota quota;
+    private final MetadataAdmission admission;
+
+    private CreatePartitions(ClusterImage image, PartitionQuota quota, MemoryLimits memory) {
+        this.admission = new MetadataAdmission(image, memory);
+        this.image = image;
+        this.quota = quota;
+    }
+
+    /// @throws PolicyViolationException when the topics would grow by too many partitions together
+    public static Decision<CreatePartitionsResponseData> decide(
+            CreatePartitionsRequestData request, ClusterImage image) {
+        return decide(request, image, PartitionQuota.NONE, MemoryLimits.NONE);
+    }
+
+    /// The same, within the client's quota and the memory limit.
+    public static Decision<CreatePartitionsResponseData> decide(
+            CreatePartitionsRequestData request, ClusterImage image, PartitionQuota quota, MemoryLimits memory) {
+        if (additional(request, image) > CreateTopics.MAX_PARTITIONS_PER_REQUEST)
+            throw new PolicyViolationException(
+                    "More than " + CreateTopics.MAX_PARTITIONS_PER_REQUEST + " additional partitions in one request.");
+        CreatePartitions decision = new CreatePartitions(image, quota, memory);
+        CreatePartitionsResponseData response = new CreatePartitionsResponseData();
+        Set<String> repeated = repeatedNames(request);
+        for (String name : repeated) {
+            response.results().add(result(name, new ApiError(Errors.INVALID_REQUEST, "Duplicate topic name.")));
+        }
+        for (CreatePartitionsTopic topic : request.topics()) {
+            if (!repeated.contains(topic.name())) {
+                response.results().add(result(topic.name(), decision.grow(topic)));
+            }
+        }
+        return new Decision<>(request.validateOnly() ? List.of() : decision.commands, response);
+    }
+
+    private static long additional(CreatePartitionsRequestData request, ClusterImage image) {
+        long total = 0;
+        for (CreatePartitionsTopic asked : request.topics()) {
+            long present = image.topic(asked.name())
+                    .map(topic -> topic.partitions().size())
+                    .orElse(asked.count());
+            total += Math.max(0, asked.count() - present);
+        }
+        return total;
+    }
+
+    private ApiError grow(CreatePartitionsTopic asked) {
+        try {
+            TopicImage topic = image.topic(asked.name())
+                    .orElseThrow(
+                            () -> new UnknownTopicOrPartitionException(Errors.UNKNOWN_TOPIC_OR_PARTITION.message()));
+            int additional = additional(asked, topic.partitions().size());
+            List<PartitionImage> added = partitions(asked, topic, additional);
+            admission.admitPartitions(topic.name(), added, () -> quota.take(additional));
+            ImageSnapshot.add(topic.id(), topic.partitions().size(), added, commands::add);
+            return ApiError.NONE;
+        } catch (ApiException refused) {
+            return ApiError.fromThrowable(refused);
+        }
+    }
+
+    private int additional(CreatePartitionsTopic asked, int present) {
+        if (Topic.isInternal(asked.name())) {
+            throw new InvalidPartitionsException("The topic " + asked.name()
+                    + " can't grow: the number of its partitions says who coordinates what. Delete it to begin anew.");
+        }
+        if (asked.count() == present) {
+            throw new InvalidPartitionsException("Topic already has " + present + " partition(s).");
+        }
+        if (asked.count() < present) {
+            throw new InvalidPartitionsException("The topic " + asked.name() + " currently has " + present
+                    + " partition(s); " + asked.count() + " would not be an increase.");
+        }
+        return asked.count() - present;
+    }
+
+    private List<PartitionImage> partitions(CreatePartitionsTopic asked, TopicImage topic, int additional) {
+        NewPartitions fresh = new NewPartitions(image);
+        int first = topic.partitions().size();
+        int replicationFactor = topic.partitions().getFirst().replicas().size();
+        List<CreatePartitionsAssignment> assignments = asked.assignments();
+        if (assignments == null) {
+            return fresh.placed(first, additional, replicationFactor, topic.id().getMostSignificantBits());
+        }
+        if (assignments.size() != additional) {
+            throw new InvalidReplicaAssignmentException("Attempted to add " + additional
+                    + " additional partition(s), but only " + assignments.size() + " assignment(s) were specified.");
+        }
+        List<PartitionImage> partitions = new ArrayList<>(additional);
+        for (CreatePartitionsAssignment assignment : assignments) {
+            partitions.add(fresh.assigned(first + partitions.size(), assignment.brokerIds(), replicationFactor));
+        }
+        return partitions;
+    }
+
+    private static Set<String> repeatedNames(CreatePartitionsRequestData request) {
+        Set<String> seen = new HashSet<>();
+        Set<String> repeated = new LinkedHashSet<>();
+        for (CreatePartitionsTopic topic : request.topics()) {
+            if (!seen.add(topic.name())) repeated.add(topic.name());
+        }
+        return repeated;
+    }
+
+    private static CreatePartitionsTopicResult result(String name, ApiError error) {
+        return new CreatePartitionsTopicResult()
+                .setName(name)
+                .setErrorCode(error.error().code())
+                .setErrorMessage(error.message());
+    }
+}

@@ -1,0 +1,49 @@
+package io.chronik.server.api.cluster;
+
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.Replies;
+import io.chronik.server.controller.ControllerRequest;
+import io.chronik.server.controller.ControllerRequests;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.controller.Requester;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/// Handlers of what the controller is asked for, whichever node leads: one for each row of [ControllerRequests].
+public final class ControllerHandlers {
+    private final MetadataService metadata;
+
+    public ControllerHandlers(MetadataService metadata) {
+        this.metadata = metadata;
+    }
+
+    public Map<ApiKeys, ApiHandler> of(List<ControllerRequest<?, ?>> requests) {
+        Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
+        for (ControllerRequest<?, ?> what : requests) handlers.put(what.api(), handler(what));
+        return handlers;
+    }
+
+    /// Likewise, of what clients ask: the controller is told who they are.
+    public Map<ApiKeys, ApiHandler> ofClients() {
+        Map<ApiKeys, ApiHandler> handlers = of(ControllerRequests.OF_CLIENTS);
+        handlers.replaceAll((_, handler) -> request -> {
+            Requester.of(request).writeTo(request.body().data());
+            handler.handle(request);
+        });
+        return handlers;
+    }
+
+    @SuppressWarnings("unchecked") // The API decides the type of the data.
+    private <Q extends ApiMessage, A extends ApiMessage> ApiHandler handler(ControllerRequest<Q, A> what) {
+        return request -> {
+            short version = request.header().apiVersion();
+            Replies.reply(
+                    request,
+                    metadata.ask(what, (Q) request.body().data()),
+                    answer -> what.response().of(answer, version));
+        };
+    }
+}

@@ -1,0 +1,173 @@
+package io.chronik.server.api.cluster;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.server.api.AdvertisedAddress;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.AuthorizedOperations;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.net.ClientRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/// Metadata: the image as a client sees it. Topics that may be created by asking for them are, before the answer.
+public final class MetadataHandler implements ApiHandler {
+    /// Kafka lists unknown names after the existing topics, and unknown ids before them.
+    private static final Comparator<MetadataResponseTopic> EXISTING_FIRST =
+            Comparator.comparing(topic -> topic.errorCode() != Errors.NONE.code());
+
+    private final MetadataService metadata;
+    private final AdvertisedAddress addresses;
+    private final TopicCreation creation;
+
+    public MetadataHandler(MetadataService metadata, AdvertisedAddress addresses, TopicCreation creation) {
+        this.metadata = metadata;
+        this.addresses = addresses;
+        this.creation = creation;
+    }
+
+    @Override
+    public void handle(ClientRequest request) {
+        MetadataRequest body = (MetadataRequest) request.body();
+        AskedTopics asked = AskedTopics.of(body);
+        Set<String> toCreate = body.allowAutoTopicCreation() ? missing(asked) : Set.of();
+        if (toCreate.isEmpty()) {
+            answer(request, describe(asked));
+            return;
+        }
+        var _ = creation.createMissing(toCreate)
+                .exceptionally(_ -> Set.of())
+                .thenAccept(rejected -> request.guarded(() -> answer(request, describe(asked, rejected)))
+                        .run());
+    }
+
+    private List<MetadataResponseTopic> describe(AskedTopics asked, Set<String> rejected) {
+        List<MetadataResponseTopic> topics = describe(asked);
+        for (MetadataResponseTopic topic : topics) {
+            if (rejected.contains(topic.name())) topic.setErrorCode(Errors.POLICY_VIOLATION.code());
+        }
+        return topics;
+    }
+
+    private Set<String> missing(AskedTopics asked) {
+        if (!creation.automatic() || !(asked instanceof AskedTopics.ByName(Set<String> wanted))) return Set.of();
+        ClusterImage image = metadata.image();
+        Set<String> names = new LinkedHashSet<>();
+        for (String name : wanted) {
+            boolean creatable = Topic.isValid(name) && !Topic.isInternal(name);
+            if (creatable && image.topic(name).isEmpty()) names.add(name);
+        }
+        return names;
+    }
+
+    private List<MetadataResponseTopic> describe(AskedTopics asked) {
+        ClusterImage image = metadata.image();
+        return switch (asked) {
+            case AskedTopics.All() ->
+                image.topicsByName().values().stream().map(this::describe).toList();
+            case AskedTopics.ByName(Set<String> names) ->
+                names.stream()
+                        .map(name -> describe(image, name))
+                        .sorted(EXISTING_FIRST)
+                        .toList();
+            case AskedTopics.ById(Set<Uuid> ids) ->
+                ids.stream()
+                        .map(id -> describe(image, id))
+                        .sorted(EXISTING_FIRST.reversed())
+                        .toList();
+        };
+    }
+
+    private MetadataResponseTopic describe(ClusterImage image, Uuid id) {
+        return image.topic(id)
+                .map(this::describe)
+                .orElseGet(() -> failed(Errors.UNKNOWN_TOPIC_ID).setName(null).setTopicId(id));
+    }
+
+    private MetadataResponseTopic describe(ClusterImage image, String name) {
+        if (!Topic.isValid(name)) return failed(Errors.INVALID_TOPIC_EXCEPTION).setName(name);
+        return image.topic(name)
+                .map(this::describe)
+                .orElseGet(() -> failed(Errors.UNKNOWN_TOPIC_OR_PARTITION)
+                        .setName(name)
+                        .setTopicId(Uuid.ZERO_UUID)
+                        .setIsInternal(Topic.isInternal(name)));
+    }
+
+    private static MetadataResponseTopic failed(Errors error) {
+        return new MetadataResponseTopic().setErrorCode(error.code());
+    }
+
+    private MetadataResponseTopic describe(TopicImage topic) {
+        List<MetadataResponsePartition> partitions = new ArrayList<>();
+        for (int index = 0; index < topic.partitions().size(); index++) {
+            PartitionImage partition = topic.partitions().get(index);
+            boolean led = partition.leader() != PartitionImage.NO_LEADER;
+            partitions.add(new MetadataResponsePartition()
+                    .setErrorCode((led ? Errors.NONE : Errors.LEADER_NOT_AVAILABLE).code())
+                    .setPartitionIndex(index)
+                    .setLeaderId(partition.leader())
+                    .setLeaderEpoch(partition.leaderEpoch())
+                    .setReplicaNodes(partition.replicas())
+                    .setIsrNodes(partition.isr())
+                    .setOfflineReplicas(offline(partition)));
+        }
+        return new MetadataResponseTopic()
+                .setName(topic.name())
+                .setTopicId(topic.id())
+                .setIsInternal(Topic.isInternal(topic.name()))
+                .setPartitions(partitions);
+    }
+
+    private List<Integer> offline(PartitionImage partition) {
+        ClusterImage image = metadata.image();
+        return partition.replicas().stream()
+                .filter(replica -> image.node(replica).map(NodeImage::fenced).orElse(true))
+                .toList();
+    }
+
+    private void answer(ClientRequest request, List<MetadataResponseTopic> topics) {
+        MetadataRequestData asked = ((MetadataRequest) request.body()).data();
+        MetadataResponseData data = new MetadataResponseData()
+                .setClusterId(metadata.clusterId())
+                .setControllerId(metadata.controllerId())
+                .setClusterAuthorizedOperations(
+                        asked.includeClusterAuthorizedOperations()
+                                ? AuthorizedOperations.CLUSTER
+                                : AuthorizedOperations.NOT_ASKED);
+        for (NodeImage node : metadata.image().nodes().values()) {
+            if (node.fenced()) continue;
+            addresses
+                    .endpointFor(node.id(), request.connection())
+                    .ifPresent(endpoint -> data.brokers()
+                            .add(new MetadataResponseBroker()
+                                    .setNodeId(node.id())
+                                    .setHost(endpoint.host())
+                                    .setPort(endpoint.port())
+                                    .setRack(node.rack())));
+        }
+        for (MetadataResponseTopic topic : topics) {
+            boolean asksOperations =
+                    asked.includeTopicAuthorizedOperations() && topic.errorCode() != Errors.UNKNOWN_TOPIC_ID.code();
+            topic.setTopicAuthorizedOperations(
+                    asksOperations ? AuthorizedOperations.TOPIC : AuthorizedOperations.NOT_ASKED);
+            data.topics().add(topic);
+        }
+        request.reply(new MetadataResponse(data, request.header().apiVersion()));
+    }
+}

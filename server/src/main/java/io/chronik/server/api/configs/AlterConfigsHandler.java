@@ -1,0 +1,88 @@
+package io.chronik.server.api.configs;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.configs.ConfigMessages;
+import io.chronik.metadata.controller.configs.ConfigMessages.Wanted;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.Replies;
+import io.chronik.server.config.validation.ConfigChangeCheck;
+import io.chronik.server.controller.ControllerRequest;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.net.ClientRequest;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
+
+/// AlterConfigs and IncrementalAlterConfigs. This node's loggers (KIP-412) are changed here; all else is the
+/// controller's, after a check of what only this node knows.
+final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> implements ApiHandler {
+    private final ControllerRequest<Q, A> what;
+    private final ConfigMessages<Q, A> messages;
+    private final MetadataService metadata;
+    private final ConfigChangeCheck check;
+    private final int nodeId;
+
+    AlterConfigsHandler(
+            ControllerRequest<Q, A> what,
+            ConfigMessages<Q, A> messages,
+            MetadataService metadata,
+            ConfigChangeCheck check,
+            int nodeId) {
+        this.what = what;
+        this.messages = messages;
+        this.metadata = metadata;
+        this.check = check;
+        this.nodeId = nodeId;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The API decides the type of the data.
+    public void handle(ClientRequest request) {
+        Q asked = (Q) request.body().data();
+        ClusterImage image = metadata.image();
+        List<Wanted> all = messages.wanted(asked);
+        Set<ConfigResource> repeated = ConfigMessages.repeated(all);
+        List<Consumer<A>> answeredHere = new ArrayList<>();
+        BitSet forController = new BitSet();
+        int place = 0;
+        for (Wanted wanted : all) {
+            Optional<ApiError> answer = repeated.contains(wanted.resource())
+                    ? ofRepeated(wanted)
+                    : answerHere(image, wanted, messages.validateOnly(asked));
+            answer.ifPresent(error -> answeredHere.add(decided -> messages.add(decided, wanted, error)));
+            forController.set(place++, answer.isEmpty());
+        }
+        short version = request.header().apiVersion();
+        Replies.reply(request, metadata.ask(what, messages.only(asked, forController)), decided -> {
+            answeredHere.forEach(told -> told.accept(decided));
+            return what.response().of(decided, version);
+        });
+    }
+
+    /// Empty when the controller answers.
+    private Optional<ApiError> answerHere(ClusterImage image, Wanted wanted, boolean validateOnly) {
+        ConfigResource resource = wanted.resource();
+        if (resource.type() != ConfigResource.Type.BROKER_LOGGER)
+            return check.problem(image, resource, wanted.changes(), wanted.replaceAll());
+        return Optional.of(
+                wanted.replaceAll()
+                        ? new ApiError(
+                                Errors.INVALID_REQUEST,
+                                "AlterConfigs can not change loggers; use IncrementalAlterConfigs")
+                        : LoggerChanges.make(resource.name(), nodeId, wanted.changes(), validateOnly));
+    }
+
+    /// The controller refuses what is there twice, all of it; but it knows no loggers.
+    private static Optional<ApiError> ofRepeated(Wanted wanted) {
+        return wanted.resource().type() == ConfigResource.Type.BROKER_LOGGER
+                ? Optional.of(new ApiError(Errors.INVALID_REQUEST, "Each resource must appear at most once."))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,38 @@
+package io.chronik.server.api.configs;
+
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.configs.AlterConfigs;
+import io.chronik.metadata.controller.configs.ConfigMessages;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.validation.ConfigChangeCheck;
+import io.chronik.server.controller.ControllerRequest;
+import io.chronik.server.controller.ControllerRequests;
+import io.chronik.server.controller.MetadataService;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/// Settings seen and changed by clients: DescribeConfigs, AlterConfigs, IncrementalAlterConfigs, ListConfigResources.
+/// `own` are settings that the node makes itself. `workers` run descriptions, which can be thousands of settings long.
+public record ConfigApis(MetadataService metadata, NodeConfig config, OwnSettings own, Executor workers) {
+    public Map<ApiKeys, ApiHandler> handlers() {
+        KafkaConfigCatalog catalog = new KafkaConfigCatalog();
+        ConfigChangeCheck check = new ConfigChangeCheck(catalog, config);
+        return Map.of(
+                ApiKeys.DESCRIBE_CONFIGS,
+                new DescribeConfigsHandler(metadata, catalog, config, own, workers),
+                ApiKeys.ALTER_CONFIGS,
+                alter(ControllerRequests.ALTER_CONFIGS, AlterConfigs.REPLACING, check),
+                ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                alter(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, AlterConfigs.INCREMENTAL, check),
+                ApiKeys.LIST_CONFIG_RESOURCES,
+                new ListConfigResourcesHandler(metadata));
+    }
+
+    private <Q extends ApiMessage, A extends ApiMessage> ApiHandler alter(
+            ControllerRequest<Q, A> what, ConfigMessages<Q, A> messages, ConfigChangeCheck check) {
+        return new AlterConfigsHandler<>(what, messages, metadata, check, config.nodeId());
+    }
+}

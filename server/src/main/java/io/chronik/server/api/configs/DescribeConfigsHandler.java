@@ -1,0 +1,104 @@
+package io.chronik.server.api.configs;
+
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.net.ClientRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
+
+/// DescribeConfigs (KIP-133, KIP-226, KIP-569): what is in force for topics, groups, this node and its loggers.
+final class DescribeConfigsHandler implements ApiHandler {
+    /// All settings of 5,000 topics fit; beyond, a reply would take memory that no operator has use for.
+    private static final int MAX_SETTINGS = 250_000;
+
+    /// A repeated resource is charged as a whole broker, however few names it asks for: it takes as long to describe.
+    private static final int SETTINGS_PER_REPEAT = 500;
+
+    private final MetadataService metadata;
+    private final KafkaConfigCatalog catalog;
+    private final NodeConfig node;
+    private final OwnSettings own;
+    private final Executor workers;
+
+    DescribeConfigsHandler(
+            MetadataService metadata, KafkaConfigCatalog catalog, NodeConfig node, OwnSettings own, Executor workers) {
+        this.own = own;
+        this.metadata = metadata;
+        this.catalog = catalog;
+        this.node = node;
+        this.workers = workers;
+    }
+
+    @Override
+    public void handle(ClientRequest request) {
+        workers.execute(request.guarded(() -> request.reply(answer(((DescribeConfigsRequest) request.body()).data()))));
+    }
+
+    private DescribeConfigsResponse answer(DescribeConfigsRequestData asked) {
+        var image = metadata.image();
+        var effective = new EffectiveConfig(catalog, image, node.nodeId(), ofNode(asked));
+        var description = new ConfigDescription(
+                image, effective, node.nodeId(), asked.includeSynonyms(), asked.includeDocumentation());
+        DescribeConfigsResponseData data = new DescribeConfigsResponseData();
+        Set<ConfigResource> seen = new HashSet<>();
+        long settings = 0;
+        for (DescribeConfigsResource resource : asked.resources()) {
+            DescribeConfigsResult result = settings < MAX_SETTINGS
+                    ? describe(resource, description)
+                    : failed(new InvalidRequestException("Too many settings for one reply; ask for fewer resources"));
+            var described =
+                    new ConfigResource(ConfigResource.Type.forId(resource.resourceType()), resource.resourceName());
+            settings += seen.add(described) ? result.configs().size() : SETTINGS_PER_REPEAT;
+            data.results()
+                    .add(result.setResourceType(resource.resourceType()).setResourceName(resource.resourceName()));
+        }
+        return new DescribeConfigsResponse(data);
+    }
+
+    /// What the node was started with, and what it makes itself.
+    private Map<String, String> ofNode(DescribeConfigsRequestData asked) {
+        List<String> wanted = new ArrayList<>();
+        for (DescribeConfigsResource resource : asked.resources()) {
+            if (resource.resourceType() == ConfigResource.Type.BROKER.id() && resource.configurationKeys() != null)
+                wanted.addAll(resource.configurationKeys());
+        }
+        Map<String, String> made = own.get(wanted);
+        if (made.isEmpty()) return node.settings().set();
+        Map<String, String> all = new HashMap<>(node.settings().set());
+        all.putAll(made);
+        return all;
+    }
+
+    private static DescribeConfigsResult describe(DescribeConfigsResource resource, ConfigDescription description) {
+        ConfigResource.Type type = ConfigResource.Type.forId(resource.resourceType());
+        try {
+            return new DescribeConfigsResult()
+                    .setConfigs(description.of(type, resource.resourceName(), resource.configurationKeys()));
+        } catch (ApiException refused) {
+            return failed(refused);
+        }
+    }
+
+    private static DescribeConfigsResult failed(ApiException refused) {
+        ApiError error = ApiError.fromThrowable(refused);
+        return new DescribeConfigsResult().setErrorCode(error.error().code()).setErrorMessage(error.message());
+    }
+}

@@ -1,0 +1,75 @@
+package io.chronik.server.api.records;
+
+import io.chronik.log.LogView;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.net.ClientRequest;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.DescribeProducersRequestData.TopicRequest;
+import org.apache.kafka.common.message.DescribeProducersResponseData;
+import org.apache.kafka.common.message.DescribeProducersResponseData.PartitionResponse;
+import org.apache.kafka.common.message.DescribeProducersResponseData.ProducerState;
+import org.apache.kafka.common.message.DescribeProducersResponseData.TopicResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeProducersRequest;
+import org.apache.kafka.common.requests.DescribeProducersResponse;
+
+/// DescribeProducers: the producers that a partition remembers, and where the open transaction of each began
+/// (KIP-664). Followers answer too: `kafka-transactions find-hanging --broker-id` asks a node for all its replicas.
+public final class DescribeProducersHandler implements ApiHandler {
+    private final PartitionLookup lookup;
+
+    public DescribeProducersHandler(PartitionLookup lookup) {
+        this.lookup = lookup;
+    }
+
+    @Override
+    public void handle(ClientRequest request) {
+        DescribeProducersResponseData data = new DescribeProducersResponseData();
+        Set<TopicPartition> described = new HashSet<>();
+        for (TopicRequest topic :
+                ((DescribeProducersRequest) request.body()).data().topics()) {
+            TopicResponse answer = new TopicResponse().setName(topic.name());
+            for (int partition : topic.partitionIndexes()) {
+                // Once: a short request could ask for all producers a million times.
+                if (described.add(new TopicPartition(topic.name(), partition)))
+                    answer.partitions().add(describe(topic.name(), partition));
+            }
+            data.topics().add(answer);
+        }
+        request.reply(new DescribeProducersResponse(data));
+    }
+
+    private PartitionResponse describe(String topic, int partition) {
+        PartitionResponse answer = new PartitionResponse().setPartitionIndex(partition);
+        if (!Topic.isValid(topic)) return failed(answer, Errors.INVALID_TOPIC_EXCEPTION);
+        return switch (lookup.find(topic, Uuid.ZERO_UUID, partition)) {
+            case PartitionLookup.Found.Missing(Errors error) ->
+                lookup.image().topic(topic).isPresent() ? answer.setErrorCode(error.code()) : failed(answer, error);
+            case PartitionLookup.Found.Local(Partition replica) -> {
+                if (replica.view().role() == PartitionView.Role.IDLE)
+                    yield answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+                for (LogView.ActiveProducer producer : replica.view().log().producers()) {
+                    answer.activeProducers()
+                            .add(new ProducerState()
+                                    .setProducerId(producer.producerId())
+                                    .setProducerEpoch(producer.producerEpoch())
+                                    .setLastSequence(producer.lastSequence())
+                                    .setLastTimestamp(producer.lastTimestampMs())
+                                    .setCoordinatorEpoch(producer.coordinatorEpoch())
+                                    .setCurrentTxnStartOffset(producer.transactionStart()));
+                }
+                yield answer;
+            }
+        };
+    }
+
+    private static PartitionResponse failed(PartitionResponse answer, Errors error) {
+        return answer.setErrorCode(error.code()).setErrorMessage(error.message());
+    }
+}

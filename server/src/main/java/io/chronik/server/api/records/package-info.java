@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.api.records;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,181 @@
+package io.chronik.server.config.loader;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.config.Printable;
+import io.chronik.server.config.ClusterConfig;
+import io.chronik.server.config.HostPort;
+import io.chronik.server.config.HttpConfig;
+import io.chronik.server.config.Listeners;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.NodeConfig.Network;
+import io.chronik.server.config.NodeConfig.Storage;
+import io.chronik.server.config.NodeConfig.Topics;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.config.validation.ClusterRules;
+import io.chronik.server.config.validation.CoordinatorRules;
+import io.chronik.server.config.validation.GroupRules;
+import io.chronik.server.config.validation.ListenerPlan;
+import io.chronik.server.config.validation.ZooKeeperRules;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Puts a [NodeConfig] together, later places winning: defaults, server.properties, `KAFKA_*` variables, `--set`,
+/// flags. Reads that file and those that its placeholders name, and changes nothing. Every problem found is reported at
+/// once, as [ConfigProblem].
+public final class NodeConfigLoader {
+    private static final String UNKNOWN = "config.unknown";
+
+    private final KafkaConfigCatalog catalog;
+
+    public NodeConfigLoader(KafkaConfigCatalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /// `file` is null when there is none; `sets` are key=value texts in the order given.
+    public NodeConfig load(@Nullable Path file, Map<String, String> environment, List<String> sets, StartFlags flags) {
+        List<String> problems = new ArrayList<>();
+        List<String> notices = new ArrayList<>();
+        SettingPlaces places = new SettingPlaces(catalog, problems, notices);
+        if (file != null) places.readFile(file);
+        places.readEnvironment(environment);
+        places.readSets(sets);
+        places.readFlags(flags);
+        new ImpliedSettings(places.merged(), notices).addAll(environment, catalog);
+        new BitnamiSettings(places.merged(), notices).translate(problems);
+
+        Setting unknown = places.merged().get(UNKNOWN);
+        ConfigProviders providers = new ConfigProviders(values(places.merged()), environment);
+        problems.addAll(providers.problems());
+        notices.addAll(providers.notices());
+        SettingsCheck check = new SettingsCheck(
+                catalog,
+                providers,
+                environment,
+                unknown == null || !unknown.value().strip().equals("warn"));
+        check.lookAtAll(places.merged().values());
+        problems.addAll(check.problems());
+        notices.addAll(check.notices());
+        NodeSettings settings = new NodeSettings(catalog, values(check.accepted()), refused(check));
+        return make(settings, new Rules(problems, places.merged(), providers::redact), notices);
+    }
+
+    private static NodeConfig make(NodeSettings settings, Rules rules, List<String> notices) {
+        NodeSettings ofCombinedNode = rules.follow(problems -> {
+            ClusterRules.checkRoles(settings, problems);
+            return settings;
+        });
+        // Advice about the listeners and voters of a separate broker or controller would point the wrong way.
+        Listeners listeners = ofCombinedNode == null
+                ? null
+                : rules.follow(problems -> new ListenerPlan(settings, problems, notices).make());
+        ClusterConfig cluster = rules.follow(problems -> {
+            if (listeners != null) return ClusterRules.read(settings, listeners, problems, notices);
+            ClusterRules.checkWithoutListeners(settings, problems);
+            return null;
+        });
+        rules.follow(problems -> {
+            GroupRules.check(settings, problems);
+            if (problems.isEmpty()) CoordinatorRules.check(settings, problems);
+            return settings;
+        });
+        rules.follow(_ -> HttpConfig.of(settings));
+        Storage storage = rules.follow(problems -> storage(settings, problems));
+        rules.follow(problems -> {
+            if (cluster != null && storage != null && rules.isSet(ZooKeeperRules.CONNECT))
+                ZooKeeperRules.check(settings, cluster, storage, problems, notices);
+            return settings;
+        });
+        rules.throwProblems();
+        // Without a problem, each of them was made.
+        return make(settings, requireNonNull(listeners), requireNonNull(cluster), requireNonNull(storage), notices);
+    }
+
+    private static NodeConfig make(
+            NodeSettings settings, Listeners listeners, ClusterConfig cluster, Storage storage, List<String> notices) {
+        return new NodeConfig(
+                settings.number("node.id"),
+                settings.text("broker.rack").orElse(null),
+                settings.text("chronik.cluster.id").orElse(null),
+                advertisingItself(listeners, cluster, settings.number("node.id")),
+                network(settings),
+                storage,
+                topics(settings),
+                cluster,
+                settings,
+                notices.stream().map(Printable::text).toList());
+    }
+
+    /// Where the list of voters or of bootstrap servers says that this node is, others reach it.
+    private static Listeners advertisingItself(Listeners listeners, ClusterConfig cluster, int nodeId) {
+        HostPort own = cluster.founders().size() > 1
+                ? cluster.founders().get(nodeId)
+                : cluster.dynamicQuorum().ownAddress();
+        return own == null || listeners.internal().advertised() != null
+                ? listeners
+                : listeners.withInternalAdvertised(own);
+    }
+
+    private static Map<String, String> values(Map<String, Setting> settings) {
+        Map<String, String> values = new HashMap<>();
+        settings.forEach((name, setting) -> values.put(name, setting.value()));
+        // As Kafka does: whichever of the two was set, tools see both.
+        if (values.containsKey("node.id")) values.put("broker.id", values.get("node.id"));
+        else if (values.containsKey("broker.id")) values.put("node.id", values.get("broker.id"));
+        return values;
+    }
+
+    private static Set<String> refused(SettingsCheck check) {
+        Set<String> refused = new HashSet<>(check.refused());
+        if (refused.contains("broker.id")) refused.add("node.id");
+        return refused;
+    }
+
+    private static Storage storage(NodeSettings settings, List<String> problems) {
+        List<String> directories = settings.list(settings.isSet("log.dirs") ? "log.dirs" : "log.dir");
+        if (directories.size() != 1)
+            problems.add("log.dirs must name one directory in this release, not " + directories.size()
+                    + "; keep one, and combine several disks with RAID or LVM");
+        return new Storage(
+                path(directories.isEmpty() ? "" : directories.getFirst(), problems),
+                settings.longNumber("log.retention.check.interval.ms"),
+                settings.longNumber("producer.id.expiration.ms"),
+                settings.flag("chronik.direct.writes.enable"));
+    }
+
+    private static Path path(String text, List<String> problems) {
+        try {
+            return Path.of(text);
+        } catch (InvalidPathException e) {
+            problems.add("log.dirs: " + text.replaceAll("\\p{Cntrl}", "?") + " can not be a directory's name");
+            return Path.of("");
+        }
+    }
+
+    private static Network network(NodeSettings settings) {
+        return new Network(
+                settings.number("socket.request.max.bytes"),
+                settings.longNumber("connections.max.idle.ms"),
+                settings.number("max.connections"),
+                settings.number("max.connections.per.ip"),
+                settings.longNumber("queued.max.request.bytes"),
+                settings.number("fetch.max.bytes"),
+                settings.number("max.request.partition.size.limit"));
+    }
+
+    private static Topics topics(NodeSettings settings) {
+        return new Topics(
+                settings.number("num.partitions"),
+                settings.isSet("default.replication.factor") ? settings.number("default.replication.factor") : 0,
+                settings.flag("auto.create.topics.enable"),
+                settings.flag("delete.topic.enable"));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.config.loader;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package io.chronik.server.net.listener;
+
+import io.chronik.server.net.ClientConnection;
+import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Who is at the other end of a connection, as far as it is known.
+final class ConnectedClient implements ClientConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(ConnectedClient.class);
+    private static final int MAX_SOFTWARE_CHARS = 64;
+
+    private final long id;
+    private final String listener;
+    private final InetAddress peer;
+    private final Channel channel;
+    private final CloseEvents closeEvents = new CloseEvents();
+    private final Executor eventLoop = this::execute;
+    private volatile KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
+    private volatile SecurityProtocol protocol;
+    private volatile String softwareName = "unknown";
+    private volatile String softwareVersion = "unknown";
+
+    ConnectedClient(long id, String listener, SecurityProtocol protocol, InetAddress peer, Channel channel) {
+        this.protocol = protocol;
+        this.id = id;
+        this.listener = listener;
+        this.peer = peer;
+        this.channel = channel;
+    }
+
+    void onApiVersions(ApiVersionsRequest request) {
+        if (request.version() < 3 || !request.isValid()) return;
+        softwareName = cut(request.data().clientSoftwareName());
+        softwareVersion = cut(request.data().clientSoftwareVersion());
+    }
+
+    private static String cut(String name) {
+        return name.length() <= MAX_SOFTWARE_CHARS ? name : name.substring(0, MAX_SOFTWARE_CHARS);
+    }
+
+    void onClosed() {
+        closeEvents.run();
+    }
+
+    @Override
+    public long id() {
+        return id;
+    }
+
+    @Override
+    public String listener() {
+        return listener;
+    }
+
+    @Override
+    public InetAddress peer() {
+        return peer;
+    }
+
+    @Override
+    public KafkaPrincipal principal() {
+        return principal;
+    }
+
+    void onEncrypted() {
+        protocol = switch (protocol) {
+            case PLAINTEXT, SSL -> SecurityProtocol.SSL;
+            case SASL_PLAINTEXT, SASL_SSL -> SecurityProtocol.SASL_SSL;
+        };
+    }
+
+    void identify(KafkaPrincipal known) {
+        principal = known;
+    }
+
+    @Override
+    public SecurityProtocol protocol() {
+        return protocol;
+    }
+
+    @Override
+    public InetSocketAddress local() {
+        return (InetSocketAddress) channel.localAddress();
+    }
+
+    @Override
+    public String softwareName() {
+        return softwareName;
+    }
+
+    @Override
+    public String softwareVersion() {
+        return softwareVersion;
+    }
+
+    @Override
+    public Executor eventLoop() {
+        return eventLoop;
+    }
+
+    private void execute(Runnable task) {
+        try {
+            channel.eventLoop().execute(() -> {
+                if (channel.isOpen()) task.run();
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.atDebug().log("event dropped: the event loop has ended");
+        }
+    }
+
+    @Override
+    public CloseEvent onClose(Runnable event) {
+        return closeEvents.add(event);
+    }
+}

@@ -1,0 +1,524 @@
+package io.chronik.server.net.listener;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.chronik.server.logging.LogGate;
+import io.chronik.server.net.ClientConnection;
+import io.chronik.server.net.IdentifiedConnection;
+import io.chronik.server.net.Login;
+import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.RequestHandler;
+import io.chronik.server.net.frame.BadFrame;
+import io.chronik.server.net.frame.FrameReader;
+import io.chronik.server.net.frame.FrameReader.Frame;
+import io.chronik.server.net.frame.LowWaterMark;
+import io.chronik.server.net.frame.MemoryBudget;
+import io.chronik.server.net.listener.RequestParser.BadRequest;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.DecoderException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/// One client's connection: frames in, requests to the handler, replies out in the order of the requests.
+/// Everything happens on its event loop, but what [ClientConnection] and [ClientRequest] offer to other threads.
+///
+/// Reading pauses while too many replies are unsent, the peer does not read its replies, the memory for requests is
+/// used up, or a request is being parsed or handled off the loop. Whatever ends a pause calls [#resume].
+final class KafkaConnection extends ChannelInboundHandlerAdapter implements IdentifiedConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
+    private static final LogGate REJECTED = new LogGate(LOG, Level.WARN);
+    private static final LogGate FAILED = new LogGate(LOG, Level.ERROR);
+
+    /// Larger frames are parsed off the event loop, except those of Produce and Fetch.
+    private static final int LARGE_FRAME_BYTES = 64 * 1024;
+
+    /// How far the connection is; it only goes forward.
+    private enum Stage {
+        /// Takes requests, unless it pauses.
+        SERVING,
+        /// Takes no more, answers those it has, then closes.
+        DRAINING,
+        /// Gives back what is still answered.
+        CLOSED
+    }
+
+    private final ConnectedClient client;
+    private final Channel channel;
+    private final RequestHandler handler;
+    private final NetSettings settings;
+    private final LoopConnections loop;
+    private final FrameReader frames;
+    private MemoryBudget.Turn memoryTurn;
+    private final ReplyQueue replies;
+    private final Pause pause;
+    private final LowWaterMark lowWaterMark;
+    private final Executor requestThreads;
+    final Introduction introduction;
+
+    private Stage stage = Stage.SERVING;
+    private volatile boolean held;
+    private @Nullable Consumer<byte[]> tokens;
+    /// Inside [#takeFrames], which may be called again by what it does.
+    private boolean takingFrames;
+    /// Tasks on the request threads that must end before the next frame is taken.
+    private int tasksOffLoop;
+    /// When the frame that is awaited began; 0: none is.
+    private long frameStartNs;
+    private long lastActiveNs = System.nanoTime();
+
+    KafkaConnection(
+            ConnectedClient client,
+            Channel channel,
+            Login login,
+            RequestHandler handler,
+            NetShared shared,
+            LoopConnections loop,
+            boolean mustSpeakTls) {
+        this.client = client;
+        this.channel = channel;
+        this.settings = shared.settings();
+        this.loop = loop;
+        this.frames = new FrameReader(settings, shared.budget(), channel.alloc());
+        this.memoryTurn = shared.budget().newTurn(loop.loop(), this::resume);
+        this.replies = new ReplyQueue(channel, shared.metrics(), this::onSent, this::close);
+        this.pause = new Pause(channel.eventLoop(), this::resume);
+        this.lowWaterMark = new LowWaterMark(channel);
+        this.requestThreads = shared.offLoop();
+        this.introduction = new Introduction(this, shared);
+        this.handler = login.before(this, handler);
+        if (mustSpeakTls || !this.handler.isOpen()) introduction.begin(mustSpeakTls);
+    }
+
+    ByteBufAllocator allocator() {
+        return channel.alloc();
+    }
+
+    FrameReader frames() {
+        return frames;
+    }
+
+    @Override
+    public ClientConnection client() {
+        return client;
+    }
+
+    @Override
+    public void identify(KafkaPrincipal principal) {
+        client.identify(principal);
+        introduction.onPrincipal(principal, handler.isOpen());
+    }
+
+    /// Any thread.
+    boolean isHeld() {
+        return held;
+    }
+
+    /// See [FrameReader#takeMemoryFrom].
+    void takeMemoryFrom(MemoryBudget budget, boolean wholeFramesPass) {
+        frames.takeMemoryFrom(budget, wholeFramesPass);
+        memoryTurn = budget.newTurn(loop.loop(), this::resume);
+    }
+
+    /// Everything from now on, in both directions, passes through TLS.
+    void onEncrypted() {
+        client.onEncrypted();
+        introduction.begin(true);
+        frames.behindTls();
+        replies.sendCopies();
+    }
+
+    @Override
+    public void limitFrames(int maxBytes) {
+        frames.limit(Math.min(maxBytes, settings.maxRequestBytes()));
+    }
+
+    @Override
+    public void hold(boolean wanted) {
+        held = wanted;
+        if (!wanted) resume();
+    }
+
+    @Override
+    public void pause(long ms) {
+        pause.begin(ms);
+    }
+
+    @Override
+    public void takeTokens(@Nullable Consumer<byte[]> taker) {
+        tokens = taker;
+    }
+
+    @Override
+    public void sendToken(byte[] token) {
+        channel.writeAndFlush(channel.alloc()
+                        .buffer(4 + token.length)
+                        .writeInt(token.length)
+                        .writeBytes(token))
+                .addListener((ChannelFuture sent) -> {
+                    if (!sent.isSuccess()) close();
+                });
+    }
+
+    @Override
+    public ClientConnection.CloseEvent after(long delayMs, Runnable event) {
+        var timer = channel.eventLoop()
+                .schedule(
+                        () -> {
+                            if (stage != Stage.CLOSED) event.run();
+                        },
+                        delayMs,
+                        MILLISECONDS);
+        return () -> timer.cancel(false);
+    }
+
+    @Override
+    public void finish() {
+        drain();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+        lastActiveNs = System.nanoTime();
+        frames.offer((ByteBuf) bytes);
+        takeFrames();
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        replies.flush();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (channel.isWritable()) resume();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        fail(cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause);
+    }
+
+    /// A reset by the peer is ordinary; anything else is a mistake of ours, and ends this connection only.
+    private void fail(Throwable cause) {
+        if (!(cause instanceof IOException))
+            FAILED.line()
+                    .addKeyValue("peer", client.peer().getHostAddress())
+                    .setCause(cause)
+                    .log("connection failed");
+        close();
+    }
+
+    /// The channel is closed and unregistered, whether it was ever active or not.
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        end();
+        frames.close();
+        introduction.onClosed();
+        loop.remove(this);
+        client.onClosed();
+    }
+
+    private void resume() {
+        if (takingFrames) return;
+        takeFrames();
+        replies.flush();
+    }
+
+    /// Takes frames as long as there are any and nothing speaks against it. Whoever calls flushes the replies.
+    private void takeFrames() {
+        if (takingFrames) return;
+        takingFrames = true;
+        try {
+            while (stage == Stage.SERVING && !isWaiting() && mayTakeMore()) {
+                Frame frame = frames.next();
+                if (frame == null) break;
+                accept(frame);
+            }
+            if (stage != Stage.CLOSED) adjustReading();
+        } catch (BadFrame e) {
+            rejection()
+                    .addKeyValue("declaredBytes", e.declaredBytes())
+                    .addKeyValue("reason", e.getMessage())
+                    .log("connection closed: bad frame");
+            close();
+        } catch (RuntimeException | Error e) {
+            fail(e);
+        } finally {
+            takingFrames = false;
+        }
+    }
+
+    private boolean isWaiting() {
+        return held || tasksOffLoop > 0 || pause.isOn();
+    }
+
+    /// Replies that wait only for a flush are sent first: they are not the peer's fault.
+    private boolean mayTakeMore() {
+        if (crowded()) replies.flush();
+        return !crowded();
+    }
+
+    private boolean crowded() {
+        return replies.size() >= settings.maxInFlight() || !channel.isWritable();
+    }
+
+    private void adjustReading() {
+        boolean blocked = frames.blocked();
+        if (blocked) memoryTurn.await();
+        boolean paused = blocked || isWaiting() || stage != Stage.SERVING || crowded();
+        if (paused || !frames.midFrame()) frameStartNs = 0;
+        else if (frameStartNs == 0) frameStartNs = lastActiveNs;
+        if (channel.config().isAutoRead() == paused) channel.config().setAutoRead(!paused);
+        lowWaterMark.await(frames.awaitedBytes());
+    }
+
+    private void accept(Frame frame) {
+        long receivedNs = System.nanoTime();
+        frameStartNs = 0;
+        if (tokens != null) {
+            tokens.accept(frame.taken());
+            return;
+        }
+        InFlightRequest request;
+        try {
+            ByteBuffer bytes = frame.bytes().nioBuffer();
+            RequestHeader header = RequestParser.header(bytes);
+            if (bytes.remaining() > LARGE_FRAME_BYTES && mayBeParsedOffLoop(header)) {
+                parseOffLoop(header, bytes, frame, receivedNs);
+                return;
+            }
+            request = parse(header, bytes, frame, receivedNs);
+        } catch (BadRequest e) {
+            frame.release();
+            reject(e);
+            return;
+        } catch (Throwable e) {
+            frame.release();
+            throw e;
+        }
+        begin(request);
+    }
+
+    private void reject(BadRequest bad) {
+        bad.on(rejection()).log("connection closed: bad request");
+        close();
+    }
+
+    private void begin(InFlightRequest request) {
+        introduction.onRequest(request.header().apiKey(), handler.isOpen());
+        if (!request.isAnswered()) handle(request);
+    }
+
+    private boolean mayBeParsedOffLoop(RequestHeader header) {
+        ApiKeys api = header.apiKey();
+        return api != ApiKeys.PRODUCE
+                && api != ApiKeys.FETCH
+                && api != ApiKeys.API_VERSIONS
+                && handler.isOpen()
+                && handler.serves(api, header.apiVersion());
+    }
+
+    private void parseOffLoop(RequestHeader header, ByteBuffer bytes, Frame frame, long receivedNs) {
+        tasksOffLoop++;
+        requestThreads.execute(() -> {
+            Runnable next;
+            try {
+                AbstractRequest body = RequestParser.servedBody(header, bytes);
+                next = () -> onParsed(new InFlightRequest(this, header, body, frame, receivedNs));
+            } catch (Throwable e) {
+                next = () -> {
+                    frame.release();
+                    if (e instanceof BadRequest bad) reject(bad);
+                    else fail(e);
+                };
+            }
+            if (!returnToLoop(next)) frame.release();
+        });
+    }
+
+    private void onParsed(InFlightRequest request) {
+        if (stage == Stage.SERVING) begin(queued(request));
+        else request.discard();
+    }
+
+    /// See [ClientRequest#offLoop]. Any thread.
+    void offLoop(Runnable work) {
+        if (RequestThreads.isCurrentThread()) {
+            work.run();
+        } else if (channel.eventLoop().inEventLoop() && takingFrames) {
+            tasksOffLoop++;
+            requestThreads.execute(() -> {
+                try {
+                    work.run();
+                } finally {
+                    returnToLoop(() -> {});
+                }
+            });
+        } else {
+            requestThreads.execute(work);
+        }
+    }
+
+    /// Ends one of [#tasksOffLoop]: runs `next` as part of taking frames, then takes more. False when the loop has
+    /// ended.
+    private boolean returnToLoop(Runnable next) {
+        try {
+            channel.eventLoop().execute(() -> {
+                tasksOffLoop--;
+                takingFrames = true;
+                try {
+                    next.run();
+                } finally {
+                    takingFrames = false;
+                }
+                resume();
+            });
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    private InFlightRequest parse(RequestHeader header, ByteBuffer bytes, Frame frame, long receivedNs)
+            throws BadRequest {
+        if (OldProduce.is(header) && handler.isOpen()) {
+            ProduceRequest body = OldProduce.parse(bytes);
+            InFlightRequest request = queued(new InFlightRequest(this, header, body, frame, receivedNs));
+            request.answer(OldProduce.refusal(header, body, channel.alloc()));
+            return request;
+        }
+        AbstractRequest body = RequestParser.body(header, bytes, handler);
+        if (body instanceof ApiVersionsRequest versions) client.onApiVersions(versions);
+        return queued(new InFlightRequest(this, header, body, frame, receivedNs));
+    }
+
+    private InFlightRequest queued(InFlightRequest request) {
+        replies.add(request);
+        return request;
+    }
+
+    /// A handler may throw an ApiException to answer with it; anything else it throws is a mistake of ours.
+    private void handle(InFlightRequest request) {
+        try {
+            handler.handle(request);
+        } catch (Throwable e) {
+            request.fail(e);
+        }
+        request.onHandled(System.nanoTime());
+    }
+
+    /// Any thread. An answer given while its request is being handled here needs no detour.
+    void onAnswered(InFlightRequest request) {
+        if (channel.eventLoop().inEventLoop() && takingFrames) {
+            if (acceptAnswer(request)) writeReady();
+        } else {
+            loop.onAnswered(request);
+        }
+    }
+
+    /// True: its turn has come, and [#sendReady] sends it with all that were accepted meanwhile.
+    boolean acceptAnswer(InFlightRequest request) {
+        request.releaseFrame();
+        if (stage != Stage.CLOSED) return replies.onAnswered(request);
+        request.discard();
+        return false;
+    }
+
+    void sendReady() {
+        writeReady();
+        replies.flush();
+        if (stage == Stage.DRAINING) closeIfDrained();
+        else resume();
+    }
+
+    private void writeReady() {
+        try {
+            replies.writeReady();
+        } catch (RuntimeException | Error e) {
+            fail(e);
+        }
+    }
+
+    private void onSent(ChannelFuture sent) {
+        if (!sent.isSuccess()) {
+            close();
+            return;
+        }
+        lastActiveNs = System.nanoTime();
+        if (stage == Stage.DRAINING) closeIfDrained();
+        else if (!channel.config().isAutoRead()) resume();
+    }
+
+    /// On the loop: takes no more requests, answers those it has, then closes.
+    void drain() {
+        if (stage != Stage.CLOSED) stage = Stage.DRAINING;
+        channel.config().setAutoRead(false);
+        closeIfDrained();
+    }
+
+    /// On the loop: this node serves nobody for now. Whoever waits for a change of the cluster has his answer first,
+    /// for another node could not tell him what became of it.
+    void sendAway() {
+        if (replies.hasUnanswered(api -> api.forwardable)) drain();
+        else close();
+    }
+
+    private void closeIfDrained() {
+        if (replies.size() == 0) close();
+    }
+
+    @Override
+    public void close() {
+        end();
+        var _ = channel.close();
+    }
+
+    private void end() {
+        stage = Stage.CLOSED;
+        replies.discard();
+    }
+
+    void reject(String reason) {
+        rejection().log("connection closed: {}", reason);
+        close();
+    }
+
+    private LoggingEventBuilder rejection() {
+        return REJECTED.line()
+                .addKeyValue("listener", client.listener())
+                .addKeyValue("peer", client.peer().getHostAddress());
+    }
+
+    /// Time limits may be as long as Long.MAX_VALUE: never. The last `pausedNs` do not count against the peer, because
+    /// the event loop did not run.
+    void checkDeadlines(long nowNs, long pausedNs) {
+        introduction.extend(pausedNs);
+        if (frameStartNs != 0) frameStartNs += Math.min(pausedNs, nowNs - frameStartNs);
+        if (introduction.isLate(nowNs)) reject("neither a login nor a request in time");
+        else if (frameStartNs != 0 && nowNs - frameStartNs > MILLISECONDS.toNanos(settings.frameMs()))
+            reject("frame took too long");
+        else if (replies.allAnswered() && nowNs - lastActiveNs > MILLISECONDS.toNanos(settings.idleMs())) {
+            LOG.atDebug().addKeyValue("peer", client.peer().getHostAddress()).log("idle connection closed");
+            close();
+        }
+    }
+}

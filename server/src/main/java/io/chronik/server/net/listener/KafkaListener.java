@@ -1,0 +1,179 @@
+package io.chronik.server.net.listener;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.chronik.server.logging.LogGate;
+import io.chronik.server.net.Admission;
+import io.chronik.server.net.RequestHandler;
+import io.chronik.server.net.frame.FrameReceiveAllocator;
+import io.chronik.server.net.tls.Encryption;
+import io.chronik.server.net.tls.FirstBytes;
+import io.chronik.server.net.tls.Handshakes;
+import io.chronik.server.net.tls.TlsHandshake;
+import io.chronik.server.net.tls.TlsRefusals;
+import io.chronik.server.net.transport.BindFailure;
+import io.chronik.server.net.transport.EventLoops;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.stream.ChunkedWriteHandler;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// A bound address that accepts Kafka clients.
+public final class KafkaListener {
+    private static final LogGate REFUSED = new LogGate(LoggerFactory.getLogger(KafkaListener.class), Level.WARN);
+    private static final Logger LOG = LoggerFactory.getLogger(KafkaListener.class);
+
+    /// The name of the last handler of a connection.
+    private static final String REQUESTS = "requests";
+
+    private final String name;
+    private final Channel server;
+
+    private KafkaListener(String name, Channel server) {
+        this.name = name;
+        this.server = server;
+    }
+
+    static KafkaListener bind(
+            String name,
+            InetSocketAddress address,
+            ListenerSecurity security,
+            RequestHandler handler,
+            EventLoops loops,
+            NetShared shared,
+            LongSupplier ids,
+            Function<EventLoop, LoopConnections> connectionsOf)
+            throws BindFailure {
+        int high = shared.settings().sendBufferHighBytes();
+        Handshakes handshakes = new Handshakes(
+                security.encryption(),
+                new TlsRefusals(name, shared.metrics()),
+                shared.settings().introductionMs());
+        ServerBootstrap bootstrap = new ServerBootstrap()
+                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(high / 4, high))
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        open(channel, name, security, handshakes, handler, shared, ids.getAsLong(), connectionsOf);
+                    }
+                });
+        Channel server = loops.bind(bootstrap, name, address);
+        LOG.atInfo()
+                .addKeyValue("listener", name)
+                .addKeyValue("address", server.localAddress())
+                .log("listening");
+        return new KafkaListener(name, server);
+    }
+
+    private static void open(
+            Channel channel,
+            String name,
+            ListenerSecurity security,
+            Handshakes handshakes,
+            RequestHandler handler,
+            NetShared shared,
+            long id,
+            Function<EventLoop, LoopConnections> connectionsOf) {
+        if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
+            var _ = channel.close(); // It hung up before it was accepted.
+            return;
+        }
+        InetAddress peer = remote.getAddress();
+        if (!shared.limits().admits()) {
+            var _ = channel.close();
+            return;
+        }
+        if (!shared.limits().tryAcquire(peer)) {
+            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection refused: too many");
+            var _ = channel.close();
+            return;
+        }
+        Admission.Answer answer = security.admission().enter(peer);
+        shared.metrics().onConnections(name, 1);
+        channel.closeFuture().addListener(_ -> {
+            security.admission().leave(peer);
+            shared.limits().release(peer);
+            shared.metrics().onConnections(name, -1);
+        });
+        if (answer.waitMs() > 0) slowDown(channel, answer);
+        if (!answer.taken()) {
+            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection refused: too many, or too fast");
+            if (answer.waitMs() == 0) {
+                var _ = channel.close();
+            }
+            return;
+        }
+        LoopConnections loop = connectionsOf.apply(channel.eventLoop());
+        ConnectedClient client = new ConnectedClient(id, name, security.protocol(), peer, channel);
+        Encryption.Mode mode = security.encryption().mode();
+        KafkaConnection connection = new KafkaConnection(
+                client, channel, security.login(), handler, shared, loop, mode == Encryption.Mode.REQUIRED);
+        channel.config().setRecvByteBufAllocator(new FrameReceiveAllocator(connection.frames()));
+        if (mode != Encryption.Mode.NEVER)
+            channel.pipeline()
+                    .addLast(new FirstBytes(
+                            mode, new TlsHandshake(handshakes, name, peer, new InTls(connection, channel))));
+        channel.pipeline().addLast(REQUESTS, connection);
+        loop.add(connection);
+        if (!shared.limits().admits()) connection.close(); // Between the look above and now.
+    }
+
+    private record InTls(KafkaConnection connection, Channel channel) implements TlsHandshake.Owner {
+        @Override
+        public long onBegin() {
+            connection.onEncrypted();
+            channel.pipeline().addBefore(REQUESTS, "pieces", new ChunkedWriteHandler());
+            return connection.introduction.leftMs();
+        }
+
+        @Override
+        public void onKnown(KafkaPrincipal principal) {
+            connection.identify(principal);
+        }
+
+        @Override
+        public boolean isSentAway() {
+            return connection.introduction.isSentAway();
+        }
+    }
+
+    /// The listener waits before it accepts the next one; or a client that is refused waits for its end.
+    private static void slowDown(Channel channel, Admission.Answer answer) {
+        if (answer.taken()) {
+            Channel server = channel.parent();
+            server.config().setAutoRead(false);
+            var _ = server.eventLoop().schedule(() -> server.config().setAutoRead(true), answer.waitMs(), MILLISECONDS);
+        } else {
+            channel.config().setAutoRead(false);
+            Runnable end = () -> {
+                var _ = channel.close();
+            };
+            var _ = channel.eventLoop().schedule(end, answer.waitMs(), MILLISECONDS);
+        }
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /// The address it has, with the port chosen when port 0 was asked for.
+    public InetSocketAddress address() {
+        return (InetSocketAddress) server.localAddress();
+    }
+
+    /// Accepts no more; open connections stay.
+    void stopAccepting() {
+        server.close().awaitUninterruptibly();
+    }
+}

@@ -1,0 +1,36 @@
+package io.chronik.server.net.listener;
+
+import io.chronik.server.net.Admission;
+import io.chronik.server.net.Login;
+import io.chronik.server.net.tls.Encryption;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+
+/// What a listener puts before the requests of its connections. Immutable; any thread.
+///
+/// @param protocol what a connection speaks until it is known better
+/// @param encryption whether TLS comes first
+/// @param login who a client is, when its certificate does not say so
+/// @param admission who may connect
+public record ListenerSecurity(SecurityProtocol protocol, Encryption encryption, Login login, Admission admission) {
+    /// Nothing: everybody is anonymous, and every byte is taken as it comes.
+    public static final ListenerSecurity NONE =
+            new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, Login.NONE);
+
+    /// Anybody may connect.
+    public ListenerSecurity(SecurityProtocol protocol, Encryption encryption, Login login) {
+        this(protocol, encryption, login, Admission.ANYBODY);
+    }
+
+    /// Without TLS.
+    public ListenerSecurity(SecurityProtocol protocol, Login login) {
+        this(protocol, Encryption.NONE, login);
+    }
+
+    public ListenerSecurity withLogin(Login before) {
+        return new ListenerSecurity(protocol, encryption, before, admission);
+    }
+
+    public ListenerSecurity withAdmission(Admission before) {
+        return new ListenerSecurity(protocol, encryption, login, before);
+    }
+}

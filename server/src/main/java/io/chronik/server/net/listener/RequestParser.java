@@ -1,0 +1,70 @@
+package io.chronik.server.net.listener;
+
+import io.chronik.server.net.RequestHandler;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/// From a frame to a request, with the classes of kafka-clients. Whatever is wrong with it becomes a [BadRequest].
+final class RequestParser {
+    private RequestParser() {}
+
+    /// The connection ends; the text is for the log and holds nothing that the peer chose.
+    static final class BadRequest extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final transient @Nullable RequestHeader header;
+
+        BadRequest(String message) {
+            this(message, null);
+        }
+
+        BadRequest(String message, @Nullable RequestHeader header) {
+            super(message, null, false, false);
+            this.header = header;
+        }
+
+        /// With what the header says, where there was one to read: so an operator finds the client.
+        LoggingEventBuilder on(LoggingEventBuilder line) {
+            LoggingEventBuilder reasoned = line.addKeyValue("reason", getMessage());
+            if (header == null) return reasoned;
+            return reasoned.addKeyValue("api", header.apiKey())
+                    .addKeyValue("version", header.apiVersion())
+                    .addKeyValue("clientId", header.clientId());
+        }
+    }
+
+    static RequestHeader header(ByteBuffer frame) throws BadRequest {
+        try {
+            return RequestHeader.parse(frame);
+        } catch (RuntimeException e) {
+            throw new BadRequest("malformed request header");
+        }
+    }
+
+    /// An ApiVersions of an unknown version is not parsed: it is answered with an error in v0 (KIP-511).
+    static AbstractRequest body(RequestHeader header, ByteBuffer rest, RequestHandler handler) throws BadRequest {
+        ApiKeys api = header.apiKey();
+        short version = header.apiVersion();
+        if (api == ApiKeys.API_VERSIONS && !header.isApiVersionSupported())
+            return new ApiVersionsRequest(new ApiVersionsRequestData(), (short) 0, version);
+        if (!handler.serves(api, version)) throw new BadRequest(handler.refusal(), header);
+        return servedBody(header, rest);
+    }
+
+    /// The body of a request whose API and version are known to be served. Any thread.
+    static AbstractRequest servedBody(RequestHeader header, ByteBuffer rest) throws BadRequest {
+        try {
+            return AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(rest))
+                    .request;
+        } catch (RuntimeException | StackOverflowError e) {
+            throw new BadRequest("malformed request body", header);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.chronik.server.net.tls;
+
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Why a handshake failed, in the words of who has to mend it. JDK and BoringSSL say it in many ways.
+public final class HandshakeFailure {
+    /// What a message may have in it, in small letters; the first that fits counts.
+    private static final List<Map.Entry<String, String>> MESSAGES = List.of(
+            Map.entry(
+                    "peer_did_not_return_a_certificate",
+                    "the peer showed no certificate of an authority known here, and must"),
+            Map.entry(
+                    "empty client certificate chain",
+                    "the peer showed no certificate of an authority known here, and must"),
+            Map.entry("certificate_required", "the peer wants a certificate from here"),
+            Map.entry("unknown_ca", "the peer does not know the authority of the certificate shown here"),
+            Map.entry("certificate_expired", "the peer says that the certificate shown here has expired"),
+            Map.entry("certificate_unknown", "the peer does not accept the certificate shown here"),
+            Map.entry("certificate unknown", "the peer does not accept the certificate shown here"),
+            Map.entry("bad_certificate", "the peer does not accept the certificate shown here"),
+            Map.entry("bad certificate", "the peer does not accept the certificate shown here"),
+            Map.entry("unable to find valid certification path", "no authority known here has signed the certificate"),
+            Map.entry("signature does not match", "no authority known here has signed the certificate"),
+            Map.entry("signature check failed", "no authority known here has signed the certificate"),
+            Map.entry("path does not chain", "no authority known here has signed the certificate"),
+            Map.entry("alert_internal_error", "the peer does not accept the certificate shown here; its log says why"),
+            Map.entry("unsupported_protocol", "no TLS version in common"),
+            Map.entry("protocol_version", "no TLS version in common"),
+            Map.entry("client requested protocol", "no TLS version in common"),
+            Map.entry("supported protocol versions", "no TLS version in common"),
+            Map.entry("no_shared_cipher", "no cipher in common"),
+            Map.entry("no cipher suites in common", "no cipher in common"),
+            Map.entry("no subject alternative", "the certificate is not for this host name"),
+            Map.entry("no name matching", "the certificate is not for this host name"),
+            Map.entry("wrong_version_number", "the peer does not speak TLS"),
+            Map.entry("http_request", "the peer speaks HTTP without TLS"));
+
+    private HandshakeFailure() {}
+
+    public static String reason(@Nullable Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            String known = known(cause);
+            if (known != null) return known;
+        }
+        return failure == null ? "unknown" : "TLS failed: " + root(failure);
+    }
+
+    private static @Nullable String known(Throwable cause) {
+        // The JDK begins with the name of the alert in brackets, also when it was sent from here.
+        String message =
+                String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT).replaceFirst("^\\([a-z_]+\\) ", "");
+        for (Map.Entry<String, String> one : MESSAGES) if (message.contains(one.getKey())) return one.getValue();
+        return switch (cause) {
+            case CertificateExpiredException _ -> "the certificate has expired";
+            case CertificateNotYetValidException _ -> "the certificate is not valid yet; compare the clocks";
+            case SslHandshakeTimeoutException _ -> "the handshake took too long";
+            case ClosedChannelException _ -> "the peer hung up before the handshake was over";
+            case CertPathValidatorException path
+            when path.getCause() == null -> "the certificate is not accepted: " + path.getMessage();
+            case CertPathBuilderException _
+            when cause.getCause() == null -> "no authority known here has signed the certificate";
+            default -> null;
+        };
+    }
+
+    private static String root(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) root = root.getCause();
+        return String.valueOf(root.getMessage()).replaceAll("\\p{Cntrl}", " ");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.net.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.net.transport;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,18 @@
+package io.chronik.server.quorum.directory;
+
+import io.chronik.log.Disk;
+import io.chronik.log.LogThreads;
+import io.chronik.server.quorum.RaftSettings;
+import io.chronik.server.quorum.raft.OwnRaftLog;
+import org.apache.kafka.raft.RaftLog;
+
+/// Opens the metadata log: the one place that says which implementation it is.
+public final class RaftLogs {
+    private RaftLogs() {}
+
+    /// Recovers the log first; blocks on the disk.
+    public static RaftLog open(Disk disk, MetadataDirectory directory, RaftSettings.Sizes sizes) {
+        return OwnRaftLog.open(
+                disk, directory.log(), sizes.segmentBytes(), sizes.retentionBytes(), LogThreads.ofPlatform());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.quorum.directory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.quorum.host;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+package io.chronik.server.quorum.transport;
+
+import io.chronik.server.quorum.MetadataLog;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.raft.RaftRequest;
+import org.apache.kafka.raft.RaftResponse;
+
+/// Tells a meter of what the quorum asks of others, and of their answers.
+public record MeteredTransport(RaftTransport transport, Meter meter) implements RaftTransport {
+
+    /// Called on any thread.
+    public interface Meter {
+        void onAsked(ApiMessage request);
+
+        void onAnswered(ApiMessage answer);
+    }
+
+    @Override
+    public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
+        meter.onAsked(request.data());
+        return transport.send(request).thenApply(answer -> {
+            meter.onAnswered(answer.data());
+            return answer;
+        });
+    }
+
+    @Override
+    public void watch(MetadataLog log) {
+        transport.watch(log);
+    }
+
+    @Override
+    public int newCorrelationId() {
+        return transport.newCorrelationId();
+    }
+
+    @Override
+    public ListenerName listenerName() {
+        return transport.listenerName();
+    }
+
+    @Override
+    public void close() {
+        transport.close();
+    }
+}

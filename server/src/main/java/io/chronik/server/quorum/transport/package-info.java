@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.server.quorum.transport;
+
+import org.jspecify.annotations.NullMarked;

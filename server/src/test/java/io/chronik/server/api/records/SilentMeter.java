@@ -1,0 +1,16 @@
+package io.chronik.server.api.records;
+
+/// Counts nothing.
+public final class SilentMeter implements ProduceMeter, FetchMeter {
+    @Override
+    public void onProduced(String topic, int bytes) {}
+
+    @Override
+    public void onProduceFailed(String topic) {}
+
+    @Override
+    public void onFetched(String topic, int bytes) {}
+
+    @Override
+    public void onFetchFailed(String topic) {}
+}

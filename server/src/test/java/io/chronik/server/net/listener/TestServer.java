@@ -1,0 +1,61 @@
+package io.chronik.server.net.listener;
+
+import io.chronik.server.api.ApiVersionsHandler;
+import io.chronik.server.api.Apis;
+import io.chronik.server.api.Guard;
+import io.chronik.server.net.NetListener;
+import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.RawClient;
+import io.chronik.server.net.RequestHandler;
+import io.chronik.server.net.transport.BindFailure;
+import io.chronik.server.net.transport.EventLoops;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+
+/// A listener on a free port of the loopback, with the handler of a test.
+final class TestServer implements AutoCloseable {
+    static RequestHandler versions() {
+        return new Apis.Builder(Guard.OPEN).build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0));
+    }
+
+    /// Refuses everything with the request's own error response.
+    static final RequestHandler REFUSE = request -> {
+        throw new org.apache.kafka.common.errors.InvalidRequestException("refused by the test");
+    };
+
+    final EventLoops loops;
+    final Network network;
+    final KafkaListener listener;
+
+    TestServer(NetSettings settings, RequestHandler handler) throws BindFailure {
+        this(EventLoops.start(2), settings, handler);
+    }
+
+    TestServer(EventLoops loops, NetSettings settings, RequestHandler handler) throws BindFailure {
+        this(loops, settings, ListenerSecurity.NONE, handler);
+    }
+
+    TestServer(EventLoops loops, NetSettings settings, ListenerSecurity security, RequestHandler handler)
+            throws BindFailure {
+        this("PLAINTEXT", loops, settings, security, handler);
+    }
+
+    /// `name` is the listener's, which its lines in the log have.
+    TestServer(String name, EventLoops loops, NetSettings settings, ListenerSecurity security, RequestHandler handler)
+            throws BindFailure {
+        this.loops = loops;
+        network = new Network(loops, settings, NetListener.NONE);
+        listener = network.listen(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), security, handler);
+    }
+
+    RawClient client() throws IOException {
+        return new RawClient(listener.address());
+    }
+
+    @Override
+    public void close() {
+        network.close(100);
+        loops.close();
+    }
+}
