@@ -47,7 +47,7 @@ public final class NodeAuthenticator implements AutoCloseable {
     /// Reads the local files that `config` names, so that a mistake fails the node's start. Blocks on the disk.
     public static void checkFiles(SaslConfig config) throws InvalidKeysException {
         Bearer bearer = config.bearer();
-        if (bearer != null) new KeyAddress(bearer.keys(), bearer.keysTls()).checkFiles();
+        if (bearer != null) new JwksEndpoint(bearer.keys(), bearer.keysTls()).checkFiles();
     }
 
     /// Creates the authenticator of one listener. If `required` is false, clients may also stay unauthenticated.
@@ -97,11 +97,11 @@ public final class NodeAuthenticator implements AutoCloseable {
     }
 
     private static SaslMechanism bearer(Bearer bearer) {
-        TokenKeys keys = new TokenKeys(
-                new KeyAddress(bearer.keys(), bearer.keysTls()),
-                new TokenKeys.Pauses(bearer.refreshMs(), bearer.retryMs(), bearer.maxRetryMs()),
+        JwksCache keys = new JwksCache(
+                new JwksEndpoint(bearer.keys(), bearer.keysTls()),
+                new JwksCache.Pauses(bearer.refreshMs(), bearer.retryMs(), bearer.maxRetryMs()),
                 () -> NANOSECONDS.toMillis(System.nanoTime()));
-        return new OAuthBearerMechanism(new BearerTokens(bearer, keys), System::currentTimeMillis);
+        return new OAuthBearerMechanism(new JwtValidator(bearer, keys), System::currentTimeMillis);
     }
 
     /// Closes the connections of users and tokens that have been deleted.

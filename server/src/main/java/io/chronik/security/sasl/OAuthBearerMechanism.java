@@ -1,6 +1,6 @@
 package io.chronik.security.sasl;
 
-import io.chronik.security.sasl.BearerTokens.Valid;
+import io.chronik.security.sasl.JwtValidator.Valid;
 import io.chronik.security.sasl.Jwt.Malformed;
 import java.util.function.LongSupplier;
 import javax.security.auth.callback.Callback;
@@ -16,10 +16,10 @@ final class OAuthBearerMechanism implements SaslMechanism {
     private static final byte SEPARATOR = 1;
     private static final int MAX_SEPARATORS = 64;
 
-    private final BearerTokens tokens;
+    private final JwtValidator tokens;
     private final LongSupplier wallMs;
 
-    OAuthBearerMechanism(BearerTokens tokens, LongSupplier wallMs) {
+    OAuthBearerMechanism(JwtValidator tokens, LongSupplier wallMs) {
         this.tokens = tokens;
         this.wallMs = wallMs;
     }

@@ -21,7 +21,7 @@ class OAuthBearerMechanismTest {
     private static final String CLAIMS = "{\"iss\":\"i\",\"aud\":\"a\",\"sub\":\"alice\",\"iat\":1000,\"exp\":2000}";
     private static final int MAX_BYTES = 131_072;
 
-    private static final class Keys implements TokenKeys.Source {
+    private static final class Keys implements JwksCache.Source {
         @Override
         public byte[] read() throws IOException {
             return Issuer.set(ISSUER);
@@ -35,8 +35,8 @@ class OAuthBearerMechanismTest {
 
     private static SaslExchange begin() {
         Bearer rules = new Bearer(URI.create("file:///x"), Map.of(), "i", List.of("a"), "sub", "scope", 0, 1_000, 1, 1);
-        TokenKeys keys = new TokenKeys(new Keys(), new TokenKeys.Pauses(1_000, 1, 1), () -> 0);
-        return new OAuthBearerMechanism(new BearerTokens(rules, keys), () -> 1_500_000).begin();
+        JwksCache keys = new JwksCache(new Keys(), new JwksCache.Pauses(1_000, 1, 1), () -> 0);
+        return new OAuthBearerMechanism(new JwtValidator(rules, keys), () -> 1_500_000).begin();
     }
 
     private static byte[] message(String token) {

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /// A key set at the address that the operator has set: a file, or an HTTP server, which is asked without following it
 /// elsewhere.
-final class KeyAddress implements TokenKeys.Source {
-    private static final Logger LOG = LoggerFactory.getLogger(KeyAddress.class);
+final class JwksEndpoint implements JwksCache.Source {
+    private static final Logger LOG = LoggerFactory.getLogger(JwksEndpoint.class);
     private static final int MAX_BYTES = 1_048_576;
     private static final int TIMEOUT_MS = 5_000;
 
@@ -29,7 +29,7 @@ final class KeyAddress implements TokenKeys.Source {
     private volatile FileTime read = FileTime.fromMillis(0);
 
     /// `tls` are Kafka's `ssl.*` options. Their files are read for each request, so they can be renewed.
-    KeyAddress(URI address, Map<String, String> tls) {
+    JwksEndpoint(URI address, Map<String, String> tls) {
         this.address = address;
         this.tls = tls;
     }
@@ -41,7 +41,7 @@ final class KeyAddress implements TokenKeys.Source {
         }
         if (!isFile()) return;
         try {
-            var _ = TokenKey.parseSet(read());
+            var _ = VerificationKey.parseSet(read());
         } catch (IOException | Jwt.Malformed e) {
             LOG.atWarn()
                     .addKeyValue("source", address)

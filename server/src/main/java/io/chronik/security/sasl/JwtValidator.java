@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /// Decides which tokens of the issuer count (RFC 9068, as far as Kafka has it): signed by one of its keys, made for us,
 /// and valid now. Any thread; may wait for the issuer's keys.
-final class BearerTokens {
+final class JwtValidator {
     /// One that counts.
     record Valid(String value, Set<String> scope, long lifetimeMs, String principalName, Long startTimeMs)
             implements OAuthBearerToken {
@@ -22,9 +22,9 @@ final class BearerTokens {
     }
 
     private final Bearer rules;
-    private final TokenKeys keys;
+    private final JwksCache keys;
 
-    BearerTokens(Bearer rules, TokenKeys keys) {
+    JwtValidator(Bearer rules, JwksCache keys) {
         this.rules = rules;
         this.keys = keys;
     }
@@ -53,10 +53,10 @@ final class BearerTokens {
 
     private void checkSignature(Jwt token) throws Malformed {
         String algorithm = Jwt.text(token.header(), "alg");
-        if (!TokenKey.isAllowed(algorithm)) throw new Malformed("token without a signature by a private key");
+        if (!VerificationKey.isAllowed(algorithm)) throw new Malformed("token without a signature by a private key");
         if (token.header().has("crit")) throw new Malformed("token with extensions that are not known here");
         String keyId = Jwt.text(token.header(), "kid");
-        List<TokenKey> fitting = keys.of(algorithm, keyId);
+        List<VerificationKey> fitting = keys.of(algorithm, keyId);
         if (fitting.isEmpty()) throw new Malformed("token signed by an unknown key");
         if (fitting.stream().anyMatch(key -> key.signed(token, algorithm))) return;
         // Without key ids, a wrong signature is the only sign that the issuer has a new key.

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A JWKS endpoint with a certificate from a private CA.
 @Timeout(60)
-class KeyAddressTest {
+class JwksEndpointTest {
     private static final byte[] KEYS = "{\"keys\":[]}".getBytes(StandardCharsets.UTF_8);
     private static final String SUITE = "TLS_AES_128_GCM_SHA256";
 
@@ -40,7 +40,7 @@ class KeyAddressTest {
     @TempDir
     Path directory;
 
-    KeyAddressTest() throws Exception {}
+    JwksEndpointTest() throws Exception {}
 
     @AfterEach
     void stop() {
@@ -72,8 +72,8 @@ class KeyAddressTest {
         issuer.start();
     }
 
-    private KeyAddress address() {
-        return new KeyAddress(
+    private JwksEndpoint address() {
+        return new JwksEndpoint(
                 URI.create("https://127.0.0.1:" + issuer.getAddress().getPort() + "/keys"), options);
     }
 
@@ -87,7 +87,7 @@ class KeyAddressTest {
     void theTruststoreOfTheJaasOptionsIsUsed() throws Exception {
         serve(false);
         trust(new TestCa());
-        KeyAddress address = address();
+        JwksEndpoint address = address();
         assertThatThrownBy(address::read)
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("ssl.truststore.location");

@@ -30,22 +30,22 @@ import tools.jackson.databind.JsonNode;
 ///
 /// @param id empty when the set names none
 /// @param algorithm the only one it may be used with; empty: any that fits
-record TokenKey(String id, String algorithm, PublicKey key) {
+record VerificationKey(String id, String algorithm, PublicKey key) {
     private static final int MIN_RSA_BITS = 2_048;
     /// By the curve that the algorithm asks for (RFC 7518, 3.4).
     private static final Map<String, Integer> CURVE_BITS = Map.of("ES256", 256, "ES384", 384, "ES512", 521);
     private static final Map<String, Integer> EDWARDS_BYTES = Map.of("Ed25519", 32, "Ed448", 57);
 
     /// Keys that can't sign tokens are passed over.
-    static List<TokenKey> parseSet(byte[] json) throws Malformed {
+    static List<VerificationKey> parseSet(byte[] json) throws Malformed {
         JsonNode keys = Jwt.object(json).path("keys");
         if (!keys.isArray()) throw new Malformed("it has no list of keys");
-        List<TokenKey> usable = new ArrayList<>();
+        List<VerificationKey> usable = new ArrayList<>();
         for (JsonNode key : keys) {
             String use = Jwt.text(key, "use");
             if (!use.isEmpty() && !use.equals("sig")) continue;
             try {
-                usable.add(new TokenKey(Jwt.text(key, "kid"), Jwt.text(key, "alg"), publicKey(key)));
+                usable.add(new VerificationKey(Jwt.text(key, "kid"), Jwt.text(key, "alg"), publicKey(key)));
             } catch (Malformed | GeneralSecurityException unusable) {
                 // A set may have keys for others.
             }

@@ -3,7 +3,7 @@ package io.chronik.security.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.security.sasl.BearerTokens.Valid;
+import io.chronik.security.sasl.JwtValidator.Valid;
 import io.chronik.security.sasl.Jwt.Malformed;
 import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import io.chronik.server.security.Spoilt;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
-class BearerTokensTest {
+class JwtValidatorTest {
     private static final Issuer ISSUER = Issuer.of("k1", "RS256");
     private static final long NOW_MS = 1_000_000_000L;
     private static final String CLAIMS =
@@ -31,7 +31,7 @@ class BearerTokensTest {
                     + "\"scope\":\"read write\"}";
 
     /// Keys that a test changes, and the time that it moves.
-    private static final class Keys implements TokenKeys.Source {
+    private static final class Keys implements JwksCache.Source {
         private byte[] set;
         private boolean broken;
         private int reads;
@@ -54,7 +54,7 @@ class BearerTokensTest {
         }
     }
 
-    private static BearerTokens tokens(Keys keys) {
+    private static JwtValidator tokens(Keys keys) {
         Bearer rules = new Bearer(
                 URI.create("file:///x"),
                 Map.of(),
@@ -66,7 +66,7 @@ class BearerTokensTest {
                 60_000,
                 100,
                 400);
-        return new BearerTokens(rules, new TokenKeys(keys, new TokenKeys.Pauses(60_000, 100, 400), () -> keys.nowMs));
+        return new JwtValidator(rules, new JwksCache(keys, new JwksCache.Pauses(60_000, 100, 400), () -> keys.nowMs));
     }
 
     @ParameterizedTest
@@ -120,7 +120,7 @@ class BearerTokensTest {
 
     @Test
     void clocksMayDifferABit() throws Malformed {
-        BearerTokens tokens = tokens(new Keys(ISSUER));
+        JwtValidator tokens = tokens(new Keys(ISSUER));
         for (long nowMs : new long[] {970_000_000L + 30_000_000L - 30_000L, 1_000_629_999L})
             assertThat(tokens.check(ISSUER.token(CLAIMS), nowMs).principalName())
                     .isEqualTo("alice");
@@ -162,7 +162,7 @@ class BearerTokensTest {
     void aNewKeyOfTheIssuerCountsAtOnce() throws Malformed {
         // Given
         Keys keys = new Keys(ISSUER);
-        BearerTokens tokens = tokens(keys);
+        JwtValidator tokens = tokens(keys);
         tokens.check(ISSUER.token(CLAIMS), NOW_MS);
 
         // When
@@ -181,7 +181,7 @@ class BearerTokensTest {
         // Given
         Issuer first = Issuer.of("", "ES256");
         Keys keys = new Keys(first);
-        BearerTokens tokens = tokens(keys);
+        JwtValidator tokens = tokens(keys);
         tokens.check(first.token(header, CLAIMS), NOW_MS);
 
         // When
@@ -209,7 +209,7 @@ class BearerTokensTest {
     void theKeysFromBeforeCountWhileTheIssuerIsGone() throws Malformed {
         // Given
         Keys keys = new Keys(ISSUER);
-        BearerTokens tokens = tokens(keys);
+        JwtValidator tokens = tokens(keys);
         tokens.check(ISSUER.token(CLAIMS), NOW_MS);
 
         // When
@@ -227,7 +227,7 @@ class BearerTokensTest {
     @Test
     void madeUpKeysMakeUsAskOnceASecond() {
         Keys keys = new Keys(ISSUER);
-        BearerTokens tokens = tokens(keys);
+        JwtValidator tokens = tokens(keys);
         Issuer other = Issuer.of("other", "ES256");
         for (keys.nowMs = 0; keys.nowMs < 10_000; keys.nowMs += 10)
             assertThatThrownBy(() -> tokens.check(other.token(CLAIMS), NOW_MS)).hasMessageContaining("unknown key");
@@ -254,7 +254,7 @@ class BearerTokensTest {
     /// A changed token never counts, and says so by the one exception.
     @Test
     void whateverTheTokenIsItGetsAnAnswer() {
-        BearerTokens tokens = tokens(new Keys(ISSUER));
+        JwtValidator tokens = tokens(new Keys(ISSUER));
         byte[] token = ISSUER.token(CLAIMS).getBytes(StandardCharsets.US_ASCII);
         for (long seed = 0; seed < Spoilt.count(3_000); seed++) {
             String spoilt = new String(Spoilt.of(token, new Random(seed)), StandardCharsets.ISO_8859_1);
@@ -278,7 +278,7 @@ class BearerTokensTest {
                 "{\"keys\":[{\"kty\":\"oct\",\"k\":\"AQAB\"}]}"
             })
     void aSetWithoutAUsableKeyIsRefused(String set) {
-        assertThatThrownBy(() -> TokenKey.parseSet(set.getBytes(StandardCharsets.UTF_8)))
+        assertThatThrownBy(() -> VerificationKey.parseSet(set.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(Malformed.class);
     }
 }

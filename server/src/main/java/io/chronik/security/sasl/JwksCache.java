@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /// The issuer's keys, read again when they are old and when a token names one that is not there. While they can't be
 /// read those from before count. Any thread; may wait for the source.
-final class TokenKeys {
-    private static final Logger LOG = LoggerFactory.getLogger(TokenKeys.class);
+final class JwksCache {
+    private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);
     /// Whoever sends tokens with made-up keys makes us ask no more often than that.
     private static final long MIN_BETWEEN_READS_MS = 1_000;
 
@@ -26,7 +26,7 @@ final class TokenKeys {
     /// When to read them again, in milliseconds: after `refresh`, and after a failure between `retry` and `maxRetry`.
     record Pauses(long refresh, long retry, long maxRetry) {}
 
-    private record Known(List<TokenKey> keys, long readMs) {}
+    private record Known(List<VerificationKey> keys, long readMs) {}
 
     private final Source source;
     private final Pauses pauses;
@@ -37,14 +37,14 @@ final class TokenKeys {
     private int failures;
 
     /// `nowMs` is monotonic.
-    TokenKeys(Source source, Pauses pauses, LongSupplier nowMs) {
+    JwksCache(Source source, Pauses pauses, LongSupplier nowMs) {
         this.source = source;
         this.pauses = pauses;
         this.nowMs = nowMs;
     }
 
     /// Those that a token with this header can be signed with.
-    List<TokenKey> of(String algorithm, String keyId) {
+    List<VerificationKey> of(String algorithm, String keyId) {
         Known before = known;
         long now = nowMs.getAsLong();
         boolean old = now - before.readMs() >= pauses.refresh() || source.hasChanged();
@@ -55,12 +55,12 @@ final class TokenKeys {
                 reading.unlock();
             }
         }
-        List<TokenKey> fitting = fitting(algorithm, keyId);
+        List<VerificationKey> fitting = fitting(algorithm, keyId);
         return fitting.isEmpty() ? newest(algorithm, keyId) : fitting;
     }
 
     /// The same after reading the keys again, unless they have just been read.
-    List<TokenKey> newest(String algorithm, String keyId) {
+    List<VerificationKey> newest(String algorithm, String keyId) {
         reading.lock(); // Whoever reads them at this moment may find it.
         try {
             if (nowMs.getAsLong() >= nextReadMs) read(nowMs.getAsLong());
@@ -70,13 +70,13 @@ final class TokenKeys {
         }
     }
 
-    private List<TokenKey> fitting(String algorithm, String keyId) {
+    private List<VerificationKey> fitting(String algorithm, String keyId) {
         return known.keys().stream().filter(key -> key.fits(algorithm, keyId)).toList();
     }
 
     private void read(long now) {
         try {
-            List<TokenKey> keys = TokenKey.parseSet(source.read());
+            List<VerificationKey> keys = VerificationKey.parseSet(source.read());
             known = new Known(keys, now);
             failures = 0;
             nextReadMs = nowMs.getAsLong() + MIN_BETWEEN_READS_MS;
