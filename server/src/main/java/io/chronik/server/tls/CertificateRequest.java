@@ -1,7 +1,6 @@
 package io.chronik.server.tls;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,9 +11,9 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.ExtensionsGenerator;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /// Builds a node's certificate signing request (PKCS #10) from its key, its [NodeUri] and its host names. Bouncy
@@ -30,14 +29,12 @@ final class CertificateRequest {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
         extensions.addExtension(
                 Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new)));
-        try (StringWriter text = new StringWriter()) {
-            try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
-                writer.writeObject(new JcaPKCS10CertificationRequestBuilder(
-                                new X500Principal("CN=node-" + name.nodeId() + ",O=Chronik"), keys.getPublic())
-                        .addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate())
-                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
-            }
-            return text.toString();
+        try {
+            PKCS10CertificationRequest request = new JcaPKCS10CertificationRequestBuilder(
+                            new X500Principal("CN=node-" + name.nodeId() + ",O=Chronik"), keys.getPublic())
+                    .addAttribute(PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, extensions.generate())
+                    .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+            return Pem.block("CERTIFICATE REQUEST", request.getEncoded());
         } catch (OperatorCreationException e) {
             throw new IllegalStateException("every JDK can sign with this key", e);
         }

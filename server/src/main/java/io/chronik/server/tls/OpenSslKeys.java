@@ -1,10 +1,10 @@
 package io.chronik.server.tls;
 
 import java.io.IOException;
-import java.io.StringReader;
+import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.security.Provider;
-import java.util.Base64;
+import java.util.List;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
 import org.bouncycastle.openssl.PEMKeyPair;
@@ -13,6 +13,8 @@ import org.bouncycastle.openssl.bc.BcPEMDecryptorProvider;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcePKCSPBEInputDecryptorProviderBuilder;
+import org.bouncycastle.util.io.pem.PemHeader;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /// Converts the private keys that OpenSSL writes and the JDK does not read to unencrypted PKCS8. It is a class of its
 /// own so that Bouncy Castle is loaded only for such a key. Bouncy Castle reports damaged input with unchecked
@@ -28,7 +30,9 @@ final class OpenSslKeys {
     /// PKCS1, SEC1 or OpenSSL's format for DSA. `kind` is the label of the PEM block.
     static byte[] ofTraditional(String kind, byte[] der, String what) throws InvalidKeysException {
         try {
-            return ((PEMKeyPair) parse(kind, "", der)).getPrivateKeyInfo().getEncoded();
+            return ((PEMKeyPair) decode(new PemObject(kind, der)))
+                    .getPrivateKeyInfo()
+                    .getEncoded();
         } catch (IOException | RuntimeException e) {
             throw new InvalidKeysException(what + " has a damaged " + kind, e);
         }
@@ -38,8 +42,8 @@ final class OpenSslKeys {
     static byte[] ofEncryptedTraditional(String kind, String dekInfo, byte[] encrypted, String password, String what)
             throws InvalidKeysException {
         try {
-            String headers = "Proc-Type: 4,ENCRYPTED\nDEK-Info: " + dekInfo + "\n\n";
-            return ((PEMEncryptedKeyPair) parse(kind, headers, encrypted))
+            var headers = List.of(new PemHeader("Proc-Type", "4,ENCRYPTED"), new PemHeader("DEK-Info", dekInfo));
+            return ((PEMEncryptedKeyPair) decode(new PemObject(kind, headers, encrypted)))
                     .decryptKeyPair(new BcPEMDecryptorProvider(utf8Bytes(password)))
                     .getPrivateKeyInfo()
                     .getEncoded();
@@ -61,11 +65,15 @@ final class OpenSslKeys {
         }
     }
 
-    private static Object parse(String kind, String headers, byte[] content) throws IOException {
-        String text = "-----BEGIN " + kind + "-----\n" + headers
-                + Base64.getMimeEncoder().encodeToString(content) + "\n-----END " + kind + "-----\n";
-        try (PEMParser parser = new PEMParser(new StringReader(text))) {
-            return parser.readObject();
+    /// Hands a block that [Pem] has read to Bouncy Castle, whose decoders are reachable only through its parser.
+    private static Object decode(PemObject block) throws IOException {
+        try (PEMParser decoder = new PEMParser(Reader.nullReader()) {
+            @Override
+            public PemObject readPemObject() {
+                return block;
+            }
+        }) {
+            return decoder.readObject();
         }
     }
 

@@ -23,9 +23,13 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Text with blocks between `-----BEGIN KIND-----` and `-----END KIND-----`; text around them is skipped (RFC 7468).
-/// Line breaks may be missing or written as `\n`, as happens in properties files and environment variables.
-final class Pem {
+/// Reads and writes PEM (RFC 7468) for the node and the CLI: blocks between `-----BEGIN KIND-----` and
+/// `-----END KIND-----`. Text around the blocks is skipped. Line breaks may be missing or written as `\n`, as happens
+/// in
+/// properties files and environment variables; library parsers reject such text.
+///
+/// The parameter `what` names the source of the text in error messages.
+public final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----(.*?)-----END \\1-----", Pattern.DOTALL);
     /// The headers of a key that OpenSSL encrypted in its traditional format: the cipher and its IV (RFC 1421).
@@ -60,7 +64,14 @@ final class Pem {
         return text.contains("PRIVATE KEY-----");
     }
 
+    /// At least one certificate.
     static List<X509Certificate> certificates(String text, String what) throws InvalidKeysException {
+        List<X509Certificate> certificates = certificatesIfAny(text, what);
+        if (certificates.isEmpty()) throw new InvalidKeysException(what + " has no certificate");
+        return certificates;
+    }
+
+    public static List<X509Certificate> certificatesIfAny(String text, String what) throws InvalidKeysException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (Block block : blocks(text)) {
             if (!CERTIFICATES.contains(block.kind)) continue;
@@ -74,19 +85,18 @@ final class Pem {
                 throw new InvalidKeysException(what + " has a certificate that cannot be read: " + e.getMessage(), e);
             }
         }
-        if (certificates.isEmpty()) throw new InvalidKeysException(what + " has no certificate");
         return certificates;
     }
 
     /// The first private key. `password` is used only where the key is encrypted.
-    static PrivateKey key(String text, @Nullable String password, String what) throws InvalidKeysException {
+    public static PrivateKey key(String text, @Nullable String password, String what) throws InvalidKeysException {
         for (Block block : blocks(text))
             if (block.kind.endsWith("PRIVATE KEY")) return key(pkcs8(block, password, what), what);
         throw new InvalidKeysException(what + " has no private key in PEM format");
     }
 
-    /// Of an elliptic curve.
-    static PublicKey publicKey(String text, String what) throws InvalidKeysException {
+    /// The first public key, which must be an EC key.
+    public static PublicKey publicKey(String text, String what) throws InvalidKeysException {
         for (Block block : blocks(text)) {
             if (!block.kind.equals("PUBLIC KEY")) continue;
             try {
@@ -98,7 +108,13 @@ final class Pem {
         throw new InvalidKeysException(what + " has no public key");
     }
 
-    static String block(String kind, byte[] bytes) {
+    /// The DER bytes of the first certificate signing request.
+    public static byte[] certificateRequest(String text, String what) throws InvalidKeysException {
+        for (Block block : blocks(text)) if (block.kind.endsWith("CERTIFICATE REQUEST")) return block.bytes(what);
+        throw new InvalidKeysException(what + " is not a certificate signing request in PEM format");
+    }
+
+    public static String block(String kind, byte[] bytes) {
         String base64 = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'}).encodeToString(bytes);
         return "-----BEGIN " + kind + "-----\n" + base64 + "\n-----END " + kind + "-----\n";
     }

@@ -9,11 +9,9 @@ import io.chronik.cli.client.TlsProbe;
 import io.chronik.cli.cluster.NodeAdminClients;
 import io.chronik.cli.security.acl.ClusterAuthorization;
 import io.chronik.security.acl.AuthorizationState;
-import java.io.ByteArrayInputStream;
+import io.chronik.server.tls.InvalidKeysException;
+import io.chronik.server.tls.Pem;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -82,12 +80,8 @@ record ObservedSecurity(
     private static List<X509Certificate> authorities(List<NodeView> nodes) {
         String text = nodes.isEmpty() ? "" : nodes.getFirst().settings.getOrDefault("chronik.tls.authorities", "");
         try {
-            return CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII)))
-                    .stream()
-                    .map(X509Certificate.class::cast)
-                    .toList();
-        } catch (CertificateException e) {
+            return Pem.certificatesIfAny(text, "chronik.tls.authorities");
+        } catch (InvalidKeysException e) {
             return List.of();
         }
     }

@@ -1,6 +1,7 @@
 package io.chronik.cli.security.tls;
 
 import io.chronik.admin.Failure;
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.util.ArrayList;
@@ -32,27 +33,28 @@ record NodeCertificateRequest(PublicKey key, List<String> hosts) {
     /// Fails for a request of another node, and for one whose sender does not have the key.
     static NodeCertificateRequest read(String text, String clusterId, int node) {
         String what = "the request of node " + node;
-        for (Object object : Pems.objects(text, what)) {
-            if (!(object instanceof PKCS10CertificationRequest request)) continue;
-            try {
-                PublicKey key = new JcaPKCS10CertificationRequest(request).getPublicKey();
-                if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key)))
-                    throw new Failure(what + " is not signed with its own key");
-                List<GeneralName> names = names(request);
-                if (!texts(names, GeneralName.uniformResourceIdentifier).equals(List.of(uri(clusterId, node))))
-                    throw new Failure(what + " is not for " + uri(clusterId, node));
-                List<String> hosts = new ArrayList<>(texts(names, GeneralName.dNSName));
-                for (GeneralName name : names)
-                    if (name.getTagNo() == GeneralName.iPAddress)
-                        hosts.add(CertificateHosts.address(
-                                ASN1OctetString.getInstance(name.getName()).getOctets()));
-                return new NodeCertificateRequest(key, hosts);
-            } catch (GeneralSecurityException | OperatorCreationException | PKCSException | RuntimeException e) {
-                if (e instanceof Failure failure) throw failure;
-                throw new Failure(what + " cannot be read", e);
-            }
+        try {
+            var request = new PKCS10CertificationRequest(Pems.certificateRequest(text, what));
+            PublicKey key = new JcaPKCS10CertificationRequest(request).getPublicKey();
+            if (!request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key)))
+                throw new Failure(what + " is not signed with its own key");
+            List<GeneralName> names = names(request);
+            if (!texts(names, GeneralName.uniformResourceIdentifier).equals(List.of(uri(clusterId, node))))
+                throw new Failure(what + " is not for " + uri(clusterId, node));
+            List<String> hosts = new ArrayList<>(texts(names, GeneralName.dNSName));
+            for (GeneralName name : names)
+                if (name.getTagNo() == GeneralName.iPAddress)
+                    hosts.add(CertificateHosts.address(
+                            ASN1OctetString.getInstance(name.getName()).getOctets()));
+            return new NodeCertificateRequest(key, hosts);
+        } catch (IOException
+                | GeneralSecurityException
+                | OperatorCreationException
+                | PKCSException
+                | RuntimeException e) {
+            if (e instanceof Failure failure) throw failure;
+            throw new Failure(what + " cannot be read", e);
         }
-        throw new Failure(what + " is none");
     }
 
     private static List<GeneralName> names(PKCS10CertificationRequest request) {

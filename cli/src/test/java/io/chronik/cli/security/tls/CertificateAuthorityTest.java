@@ -137,7 +137,7 @@ class CertificateAuthorityTest {
         assertThatThrownBy(() -> NodeCertificateRequest.read(request(own, own, right), CLUSTER, 2))
                 .hasMessage("the request of node 2 is not for chronik://" + CLUSTER + "/node/2");
         assertThatThrownBy(() -> NodeCertificateRequest.read("nothing", CLUSTER, 2))
-                .hasMessage("the request of node 2 is none");
+                .hasMessage("the request of node 2 is not a certificate signing request in PEM format");
         String damaged = request(own, own, right).replaceFirst("[A-Za-z]{20}", "!!!!");
         assertThatThrownBy(() -> NodeCertificateRequest.read(damaged, CLUSTER, 1))
                 .isInstanceOf(Failure.class);
