@@ -13,7 +13,6 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId></dependency>

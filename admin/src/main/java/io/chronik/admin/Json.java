@@ -1,47 +1,46 @@
 package io.chronik.admin;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.chronik.base.JsonFactories;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.StreamWriteFeature;
-import tools.jackson.core.exc.JacksonIOException;
-import tools.jackson.core.json.JsonFactory;
 
 /// JSON text of records, maps, collections, numbers, booleans and anything else by `toString`. An empty `Optional`
 /// leaves its field out; a null is written. Jackson's generator without its data binding: that would cost a quarter of
 /// the start-up time of a command.
 public final class Json {
-    private static final JsonFactory FACTORY = new JsonFactory();
+    private static final JsonFactory FACTORY = JsonFactories.create();
 
     private Json() {}
 
     /// One line, without a line end.
     public static String line(@Nullable Object value) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
+        try (JsonGenerator json = FACTORY.createGenerator(text)) {
             write(json, value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return text.toString();
     }
 
     /// The same in UTF-8, piece by piece; `out` stays open.
     public static void send(Object value, OutputStream out) throws IOException {
-        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), out)) {
-            json.configure(StreamWriteFeature.AUTO_CLOSE_TARGET, false);
+        try (JsonGenerator json = FACTORY.createGenerator(out)) {
+            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
             write(json, value);
-        } catch (JacksonIOException e) {
-            throw new IOException(e);
         }
     }
 
-    private static void write(JsonGenerator json, @Nullable Object value) {
+    private static void write(JsonGenerator json, @Nullable Object value) throws IOException {
         switch (value) {
             case null -> json.writeNull();
             case Optional<?> optional -> write(json, optional.orElse(null));
@@ -52,12 +51,12 @@ public final class Json {
             case Double number -> json.writeNumber(number);
             case Map<?, ?> map -> {
                 json.writeStartObject();
-                map.forEach((name, field) -> field(json, String.valueOf(name), field));
+                for (var entry : map.entrySet()) field(json, String.valueOf(entry.getKey()), entry.getValue());
                 json.writeEndObject();
             }
             case Collection<?> items -> {
                 json.writeStartArray();
-                items.forEach(item -> write(json, item));
+                for (Object item : items) write(json, item);
                 json.writeEndArray();
             }
             case Record data -> {
@@ -71,11 +70,11 @@ public final class Json {
         }
     }
 
-    private static void field(JsonGenerator json, String name, @Nullable Object value) {
+    private static void field(JsonGenerator json, String name, @Nullable Object value) throws IOException {
         if (value instanceof Optional<?> optional && optional.isEmpty()) {
             return;
         }
-        json.writeName(name);
+        json.writeFieldName(name);
         write(json, value);
     }
 

@@ -1,28 +1,30 @@
 package io.chronik.admin;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import io.chronik.base.JsonFactories;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// The fields of a JSON object that a person wrote: strings as what they say, all else as it is written. What is wrong
 /// with one is a [Failure] that names it.
 public record JsonObject(Map<String, Optional<String>> fields) {
     public static final JsonObject EMPTY = new JsonObject(Map.of());
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.create();
     private static final int MAX_FIELDS = 1_000;
 
     /// Objects one after the other, or in an array.
     public static List<JsonObject> parseAll(String text, int most) {
         List<JsonObject> objects = new ArrayList<>();
-        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text.toCharArray())) {
+        try (JsonParser json = JSON.createParser(text.toCharArray())) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) continue;
                 if (token != JsonToken.START_OBJECT)
@@ -31,10 +33,12 @@ public record JsonObject(Map<String, Optional<String>> fields) {
                 objects.add(read(json, text));
             }
             return objects;
-        } catch (JacksonException e) {
+        } catch (JsonProcessingException e) {
             String line =
                     e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
             throw new Failure(line + "no JSON: " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -42,9 +46,9 @@ public record JsonObject(Map<String, Optional<String>> fields) {
         return parseAll(text, 1).stream().findFirst().orElse(EMPTY);
     }
 
-    private static JsonObject read(JsonParser json, String text) {
+    private static JsonObject read(JsonParser json, String text) throws IOException {
         Map<String, Optional<String>> fields = new LinkedHashMap<>();
-        for (String name = json.nextName(); name != null; name = json.nextName()) {
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             if (fields.size() == MAX_FIELDS) throw new Failure("a JSON object has more fields than " + MAX_FIELDS);
             JsonToken token = json.nextToken();
             if (token.isStructStart()) {
@@ -53,7 +57,7 @@ public record JsonObject(Map<String, Optional<String>> fields) {
                 fields.put(name, Optional.of(text.substring(from, (int)
                         json.currentLocation().getCharOffset())));
             } else {
-                fields.put(name, token == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(json.getString()));
+                fields.put(name, token == JsonToken.VALUE_NULL ? Optional.empty() : Optional.of(json.getText()));
             }
         }
         return new JsonObject(fields);

@@ -1,13 +1,14 @@
 package io.chronik.metadata;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.chronik.base.JsonFactories;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Commands as they stand in the metadata log and its snapshots: one compact JSON object each, on one line.
 ///
@@ -16,7 +17,7 @@ import tools.jackson.core.json.JsonFactory;
 /// `type` is the stable name of the command and `version` that of its fields. A reader that doesn't know one of them,
 /// or any field, fails ([MalformedCommand]). Stateless, any thread.
 public final class CommandCodec {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.create();
 
     private CommandCodec() {}
 
@@ -26,10 +27,12 @@ public final class CommandCodec {
 
     private static byte[] encode(Command command, boolean forPeople) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
+        try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject();
             CommandFormat.write(new FieldWriter(json, forPeople), command);
             json.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }
@@ -40,13 +43,15 @@ public final class CommandCodec {
     }
 
     public static Command decode(byte[] bytes) {
-        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), bytes)) {
+        try (JsonParser json = JSON.createParser(bytes)) {
             FieldReader fields = FieldReader.of(json);
             Command command = CommandFormat.read(fields);
             fields.end();
             return command;
-        } catch (JacksonException e) {
+        } catch (JsonProcessingException e) {
             throw new MalformedCommand("not JSON: " + e.getOriginalMessage(), e);
+        } catch (IOException invalidEncoding) {
+            throw new MalformedCommand("not JSON: " + invalidEncoding.getMessage(), invalidEncoding);
         }
     }
 }

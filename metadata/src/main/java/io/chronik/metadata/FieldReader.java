@@ -1,5 +1,8 @@
 package io.chronik.metadata;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,8 +12,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 
 /// The named fields of one JSON object, each taken at most once; what is left at the [end][#end] is malformed.
 /// The counterpart of [FieldWriter].
@@ -22,7 +23,7 @@ final class FieldReader {
     }
 
     /// Reads exactly one object.
-    static FieldReader of(JsonParser json) {
+    static FieldReader of(JsonParser json) throws IOException {
         if (json.nextToken() != JsonToken.START_OBJECT) throw new MalformedCommand("a command is a JSON object");
         FieldReader read = new FieldReader(object(json));
         if (json.nextToken() != null) throw new MalformedCommand("something follows the command");
@@ -131,9 +132,9 @@ final class FieldReader {
         return (int) value;
     }
 
-    private static Map<String, Object> object(JsonParser json) {
+    private static Map<String, Object> object(JsonParser json) throws IOException {
         Map<String, Object> fields = LinkedHashMap.newLinkedHashMap(4);
-        while (json.nextToken() == JsonToken.PROPERTY_NAME) {
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
             String name = json.currentName();
             if (fields.put(name, value(json, json.nextToken())) != null) {
                 throw new MalformedCommand("field " + name + " is there twice");
@@ -142,11 +143,11 @@ final class FieldReader {
         return fields;
     }
 
-    private static Object value(JsonParser json, JsonToken token) {
+    private static Object value(JsonParser json, JsonToken token) throws IOException {
         return switch (token) {
             case START_OBJECT -> object(json);
             case START_ARRAY -> array(json);
-            case VALUE_STRING -> json.getString();
+            case VALUE_STRING -> json.getText();
             case VALUE_NUMBER_INT -> json.getLongValue();
             case VALUE_NUMBER_FLOAT -> json.getDoubleValue();
             case VALUE_TRUE -> true;
@@ -155,7 +156,7 @@ final class FieldReader {
         };
     }
 
-    private static List<Object> array(JsonParser json) {
+    private static List<Object> array(JsonParser json) throws IOException {
         List<Object> values = new ArrayList<>();
         for (JsonToken token = json.nextToken(); token != JsonToken.END_ARRAY; token = json.nextToken()) {
             values.add(value(json, token));

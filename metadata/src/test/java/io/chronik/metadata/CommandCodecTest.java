@@ -41,6 +41,20 @@ class CommandCodecTest {
     }
 
     @Test
+    void charactersBeyondTheBasicPlaneAreStoredAsUtf8() {
+        // Given
+        byte[] stored = """
+                {"type":"SetConfig","version":1,"resourceType":"TOPIC","resourceName":"t","set":{"a":"é/😀"},"removed":[]}\
+                """.getBytes(StandardCharsets.UTF_8);
+
+        // When
+        byte[] written = CommandCodec.encode(CommandCodec.decode(stored));
+
+        // Then
+        assertThat(written).isEqualTo(stored);
+    }
+
+    @Test
     void everyKindOfCommandHasASample() {
         // Given
         List<Class<?>> kinds = Stream.of(Command.class, SecurityCommand.class)

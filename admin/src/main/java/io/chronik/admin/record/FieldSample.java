@@ -1,22 +1,22 @@
 package io.chronik.admin.record;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.chronik.admin.DidYouMean;
+import io.chronik.base.JsonFactories;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Looks at the first records of a search to explain why a condition on a JSON field matches none of them: the field
 /// has another name, another type, or a value that is almost the same.
 final class FieldSample {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.create();
     private static final int MAX_RECORDS = 100;
     private static final int MAX_BYTES = 1 << 20;
     private static final int MAX_PATHS = 200;
@@ -48,21 +48,21 @@ final class FieldSample {
         if (run == null) return;
         bytes += run.size();
         hasMatched = condition.holdsFor(record);
-        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), run.array(), run.from(), run.size())) {
+        try (JsonParser json = JSON.createParser(run.array(), run.from(), run.size())) {
             JsonToken first = json.nextToken();
             if (first != null && first.isStructStart()) read(json, part);
-        } catch (JacksonException notJson) {
+        } catch (IOException notJson) {
             // The fields before the error still count, as they do for the condition.
         }
     }
 
-    private void read(JsonParser json, String path) {
+    private void read(JsonParser json, String path) throws IOException {
         if (path.length() > MAX_PATH_LENGTH) {
             json.skipChildren();
         } else if (json.hasToken(JsonToken.START_ARRAY)) {
             while (json.nextToken() != JsonToken.END_ARRAY) read(json, path);
         } else if (json.hasToken(JsonToken.START_OBJECT)) {
-            for (String name = json.nextName(); name != null; name = json.nextName()) {
+            for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
                 json.nextToken();
                 // A path cannot name a field that has a dot in its name.
                 read(json, path + "." + (name.contains(".") ? '"' + name + '"' : name));
@@ -73,12 +73,12 @@ final class FieldSample {
         }
     }
 
-    private void onValue(JsonParser json) {
+    private void onValue(JsonParser json) throws IOException {
         JsonField field = condition.field();
         boolean isNumber = json.currentToken().isNumeric();
         hasField = true;
         hasComparableValue |= isNumber == field.isNumeric() || field.operator().equals("!=");
-        String value = json.getString();
+        String value = json.getText();
         if (!field.operator().equals("=") || value.isEmpty() || value.length() > MAX_VALUE_LENGTH) return;
         String lower = value.toLowerCase(Locale.ROOT);
         String wanted = field.text().toLowerCase(Locale.ROOT);

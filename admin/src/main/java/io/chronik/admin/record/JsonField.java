@@ -1,19 +1,19 @@
 package io.chronik.admin.record;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.chronik.base.JsonFactories;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// A condition on a field of JSON. Numbers are compared as numbers, all else as text. Where the path meets an array,
 /// any of its elements may do. What is no JSON, or lacks the field, meets no condition.
 final class JsonField {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = JsonFactories.create();
 
     private final List<String> path;
     private final String operator;
@@ -51,21 +51,21 @@ final class JsonField {
 
     boolean holdsIn(@Nullable ByteRange run) {
         if (run == null || !(needed.test(run) || JsonEscapes.hasBackslash(run))) return false;
-        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), run.array(), run.from(), run.size())) {
+        try (JsonParser json = JSON.createParser(run.array(), run.from(), run.size())) {
             return json.nextToken() != null && holds(json, 0);
-        } catch (JacksonException | NumberFormatException noJson) {
+        } catch (IOException | NumberFormatException noJson) {
             return false;
         }
     }
 
     /// For the value that begins here, after `depth` names of the path. When it does not, it is read to its end.
-    private boolean holds(JsonParser json, int depth) {
+    private boolean holds(JsonParser json, int depth) throws IOException {
         if (json.hasToken(JsonToken.START_ARRAY)) {
             while (json.nextToken() != JsonToken.END_ARRAY) if (holds(json, depth)) return true;
             return false;
         }
         if (!json.hasToken(JsonToken.START_OBJECT)) return depth == path.size() && compares(json);
-        for (String name = json.nextName(); name != null; name = json.nextName()) {
+        for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             json.nextToken();
             if (depth == path.size() || !name.equals(path.get(depth))) json.skipChildren();
             else if (holds(json, depth + 1)) return true;
@@ -73,11 +73,11 @@ final class JsonField {
         return false;
     }
 
-    private boolean compares(JsonParser json) {
+    private boolean compares(JsonParser json) throws IOException {
         boolean numbers = json.currentToken().isNumeric();
         int order = number != null && numbers
                 ? json.getDecimalValue().compareTo(number)
-                : json.getString().compareTo(text);
+                : json.getText().compareTo(text);
         boolean alike = number != null ? numbers : json.hasToken(JsonToken.VALUE_STRING);
         return switch (operator) {
             case "!=" -> order != 0;

@@ -1,5 +1,10 @@
 package io.chronik.bench.report;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.load.Measured;
 import java.io.IOException;
@@ -12,11 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /// What was measured in one go: facts of the machine and, by case and broker, the figures of every run in order.
 public final class Results {
@@ -115,7 +115,7 @@ public final class Results {
             Map<String, Object> facts = new LinkedHashMap<>();
             root.path("facts")
                     .properties()
-                    .forEach(fact -> facts.put(fact.getKey(), fact.getValue().asString()));
+                    .forEach(fact -> facts.put(fact.getKey(), fact.getValue().asText()));
             Results results = new Results(facts);
             results.limits.putAll(numbers(root.path("limits")));
             root.path("cases")

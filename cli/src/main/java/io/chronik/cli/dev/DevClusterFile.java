@@ -2,6 +2,7 @@ package io.chronik.cli.dev;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
+import io.chronik.admin.JsonObject;
 import io.chronik.server.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `cluster.json`: the nodes of a development cluster with their addresses and pids, for scripts and for `dev stop`.
 /// `founders` are the nodes that formed the cluster; later ones joined.
@@ -30,35 +28,33 @@ record DevClusterFile(int founders, List<DevNode> nodes) {
             return Files.exists(file) ? Optional.of(parse(TextFile.read(file))) : Optional.empty();
         } catch (IOException e) {
             throw new Failure("cannot read " + e.getMessage(), e);
-        } catch (JacksonException | IllegalArgumentException e) {
+        } catch (Failure | IllegalArgumentException e) {
             throw new Failure(
-                    "cannot read " + file + reason(e)
+                    "cannot read " + file + ": " + e.getMessage()
                             + "; `chronik dev cluster` wrote it: restore it, or use another --dir",
                     e);
         }
     }
 
-    private static String reason(RuntimeException e) {
-        if (!(e instanceof JacksonException malformed)) return ": " + e.getMessage();
-        boolean placed =
-                malformed.getLocation() != null && malformed.getLocation().getLineNr() > 0;
-        return (placed ? ", line " + malformed.getLocation().getLineNr() : "") + ": " + malformed.getOriginalMessage();
+    static DevClusterFile parse(String json) {
+        JsonObject root = JsonObject.parse(json);
+        if (root.find("nodes").isEmpty()) throw new Failure("nodes is missing");
+        List<DevNode> nodes = new ArrayList<>();
+        for (JsonObject node : root.objects("nodes")) {
+            nodes.add(new DevNode(
+                    (int) number(node, "id", Integer.MAX_VALUE),
+                    node.text("kafka"),
+                    node.text("internal"),
+                    node.text("http"),
+                    node.text("directory"),
+                    number(node, "pid", Long.MAX_VALUE),
+                    number(node, "startedMs", Long.MAX_VALUE)));
+        }
+        return new DevClusterFile((int) number(root, "founders", Integer.MAX_VALUE), nodes);
     }
 
-    static DevClusterFile parse(String json) {
-        JsonNode root = new JsonMapper().readTree(json);
-        List<DevNode> nodes = new ArrayList<>();
-        for (JsonNode node : root.required("nodes")) {
-            nodes.add(new DevNode(
-                    node.required("id").intValue(),
-                    node.required("kafka").stringValue(),
-                    node.required("internal").stringValue(),
-                    node.required("http").stringValue(),
-                    node.required("directory").stringValue(),
-                    node.required("pid").longValue(),
-                    node.required("startedMs").longValue()));
-        }
-        return new DevClusterFile(root.required("founders").intValue(), nodes);
+    private static long number(JsonObject object, String name, long max) {
+        return object.number(name, -max, max).orElseThrow(() -> new Failure(name + " is missing"));
     }
 
     /// Replaces the file as a whole.

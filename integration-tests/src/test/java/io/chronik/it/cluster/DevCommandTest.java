@@ -2,6 +2,8 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import java.io.IOException;
@@ -16,8 +18,6 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// `chronik dev cluster`: processes that outlive the command that started them.
 @Tag("cluster")
@@ -71,7 +71,7 @@ class DevCommandTest {
 
     private String bootstrap() throws IOException {
         List<String> addresses = new ArrayList<>();
-        file().get("nodes").forEach(node -> addresses.add(node.get("kafka").stringValue()));
+        file().get("nodes").forEach(node -> addresses.add(node.get("kafka").textValue()));
         return String.join(",", addresses);
     }
 

@@ -181,9 +181,9 @@ class ConsoleRoutesTest {
 
             ClusterProcess.await("the marker")
                     .untilAsserted(() -> assertThat(http.get("topics/undecided/records?isolation=read_committed")
-                                    .findValuesAsString("text"))
+                                    .findValuesAsText("text"))
                             .containsExactly("behind"));
-            assertThat(http.get("topics/undecided/records").findValuesAsString("text"))
+            assertThat(http.get("topics/undecided/records").findValuesAsText("text"))
                     .containsExactly("behind", "never");
         }
     }
@@ -214,7 +214,7 @@ class ConsoleRoutesTest {
                 .with("X-Forwarded-Host", "ops.example")
                 .with("Content-Type", "Application/JSON ; charset=UTF-8");
 
-        assertThat(proxied.get("session").at("/commands/bootstrap").asString()).isEqualTo(node.bootstrap());
+        assertThat(proxied.get("session").at("/commands/bootstrap").asText()).isEqualTo(node.bootstrap());
         proxied.with("Origin", "https://ops.example")
                 .ask("POST", "topics", "{'topic':'proxied'}")
                 .json();
@@ -237,7 +237,7 @@ class ConsoleRoutesTest {
                 assertThat(answer.status()).isEqualTo(503);
                 assertThat(answer.headers().firstValue("Retry-After")).isPresent();
             });
-            assertThat(early.get("overview").at("/health/status").asString()).isEqualTo("at risk");
+            assertThat(early.get("overview").at("/health/status").asText()).isEqualTo("at risk");
             assertThat(Pages.get(waiting.httpAddress(), "/console/app.js").statusCode())
                     .isEqualTo(200);
             waiting.kill();
@@ -319,7 +319,7 @@ class ConsoleRoutesTest {
                     .json();
 
         assertThat(http.get("topics/large/records").toString()).hasSizeLessThan(10_000);
-        assertThat(http.get("topics/large/records/0:5").at("/value/text").asString())
+        assertThat(http.get("topics/large/records/0:5").at("/value/text").asText())
                 .hasSize(900_000);
     }
 
@@ -376,7 +376,7 @@ class ConsoleRoutesTest {
             assertThat(seeded.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
             assertThat(seeded.tail()).contains("seed of topic t", "delete it");
 
-            assertThat(Http.of(seeded.start()).get("topics/t/records").findValuesAsString("text"))
+            assertThat(Http.of(seeded.start()).get("topics/t/records").findValuesAsText("text"))
                     .containsExactly("taken");
         }
     }
@@ -411,9 +411,9 @@ class ConsoleRoutesTest {
                             + nobody.ask("POST", "session", "{'user':'ann','password':'secret'}")
                                     .json()
                                     .get("token")
-                                    .asString());
+                                    .asText());
 
-            assertThat(ann.get("topics/seeded/records").findValuesAsString("text"))
+            assertThat(ann.get("topics/seeded/records").findValuesAsText("text"))
                     .containsExactly("first");
             Http bob = nobody.with(
                     "Authorization", "Basic " + Base64.getEncoder().encodeToString("bob:other".getBytes(UTF_8)));
@@ -430,7 +430,7 @@ class ConsoleRoutesTest {
                             .anyMatch(line -> line.contains("denied") && line.contains("203.0.113.7")));
             Http pageBehindProxy =
                     nobody.with("Authorization", "Basic b3BzOnB3").with("Chronik-Session", "none");
-            assertThat(pageBehindProxy.get("session").get("login").asString()).isEqualTo("required");
+            assertThat(pageBehindProxy.get("session").get("login").asText()).isEqualTo("required");
             assertThat(pageBehindProxy.ask("GET", "topics", "").body()).contains("needsLogin");
             assertThat(Pattern.compile("\\| `(POST|PUT|PATCH|DELETE) /v1/(\\S+)`")
                             .matcher(Files.readString(Path.of("../docs/console.md")))

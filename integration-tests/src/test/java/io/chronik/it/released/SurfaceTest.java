@@ -3,6 +3,9 @@ package io.chronik.it.released;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.chronik.cli.Chronik;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
@@ -32,8 +35,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /// What a released version offered is there: `released/RELEASE/surface.txt` lists its commands, options, metrics, HTTP
 /// routes, the fields of their JSON, and topic settings, one a line. Routes name a topic `t` and a group `g`.
@@ -152,12 +153,20 @@ class SurfaceTest {
     /// ROUTE NAME of each field of the route's JSON, two levels deep.
     private static Stream<String> fields(String route) {
         List<String> names = new ArrayList<>();
-        JsonMapper.shared().readTree(page(route).body()).forEachEntry((name, value) -> {
+        json(route).forEachEntry((name, value) -> {
             names.add(name);
             JsonNode inner = value.isArray() ? value.path(0) : value;
-            inner.propertyNames().forEach(innerName -> names.add(name + "." + innerName));
+            inner.fieldNames().forEachRemaining(innerName -> names.add(name + "." + innerName));
         });
         return names.stream().map(name -> route + " " + name);
+    }
+
+    private static JsonNode json(String route) {
+        try {
+            return new JsonMapper().readTree(page(route).body());
+        } catch (JsonProcessingException e) {
+            throw new AssertionError(route, e);
+        }
     }
 
     @Test

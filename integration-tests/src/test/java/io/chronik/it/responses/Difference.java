@@ -1,5 +1,6 @@
 package io.chronik.it.responses;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /// A field in which two responses differ. A path looks like `results[orders~].configs[retention.ms].value`.
 record Difference(String path, String here, String kafka) {
@@ -20,8 +20,9 @@ record Difference(String path, String here, String kafka) {
     private static void compare(
             String path, @Nullable JsonNode here, @Nullable JsonNode kafka, List<Difference> found) {
         if (here != null && kafka != null && here.isObject() && kafka.isObject()) {
-            Set<String> names = new LinkedHashSet<>(kafka.propertyNames());
-            names.addAll(here.propertyNames());
+            Set<String> names = new LinkedHashSet<>();
+            kafka.fieldNames().forEachRemaining(names::add);
+            here.fieldNames().forEachRemaining(names::add);
             for (String name : names)
                 compare(path.isEmpty() ? name : path + "." + name, here.get(name), kafka.get(name), found);
         } else if (here != null
@@ -58,8 +59,6 @@ record Difference(String path, String here, String kafka) {
 
     private static String show(String path, @Nullable JsonNode value) {
         if (value == null) return path.endsWith("]") ? "absent" : "0";
-        return value.isString() && !value.asString().isEmpty()
-                ? value.asString()
-                : Json.MAPPER.writeValueAsString(value);
+        return value.isTextual() && !value.asText().isEmpty() ? value.asText() : Json.text(value);
     }
 }

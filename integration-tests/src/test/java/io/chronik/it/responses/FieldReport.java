@@ -1,12 +1,12 @@
 package io.chronik.it.responses;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
-import tools.jackson.databind.JsonNode;
 
 /// Collects the fields in which responses to generated requests differ, one entry for each API and field. The order of
 /// arrays is ignored. Two brokers drift apart under such requests, so an entry is a lead to confirm with a scenario.

@@ -1,5 +1,8 @@
 package io.chronik.it.responses;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -8,9 +11,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiKeys;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Replaces what must differ between two brokers with placeholders: ids, ports, times and the wording of messages.
 /// Null, empty, zero and negative values are never replaced.
@@ -70,16 +70,16 @@ record Normalizer(ApiKeys api, int port, String suffix, Map<String, JsonNode> va
 
     private JsonNode value(String field, JsonNode value) {
         if (value.isNull() || value.isBoolean()) return value;
-        String text = value.asString();
+        String text = value.asText();
         if (text.isEmpty() || text.equals(Uuid.ZERO_UUID.toString())) return value;
         if (value.isNumber() && value.asDouble() < (field.equals("producer_id") ? 0 : 1)) return value;
-        if (IDS.contains(field)) return NODES.stringNode(nameOf(value));
-        if (field.endsWith("error_message") || field.equals("documentation")) return NODES.stringNode("<text>");
-        if (VARYING.getOrDefault(api, Set.of()).contains(field)) return NODES.stringNode("<varies>");
-        if (field.equals("port") && value.asInt() == port) return NODES.stringNode("<port>");
-        if (value.isString()) return NODES.stringNode(text.replace(suffix, "~"));
+        if (IDS.contains(field)) return NODES.textNode(nameOf(value));
+        if (field.endsWith("error_message") || field.equals("documentation")) return NODES.textNode("<text>");
+        if (VARYING.getOrDefault(api, Set.of()).contains(field)) return NODES.textNode("<varies>");
+        if (field.equals("port") && value.asInt() == port) return NODES.textNode("<port>");
+        if (value.isTextual()) return NODES.textNode(text.replace(suffix, "~"));
         boolean isClock = value.asDouble() > EARLIEST_CLOCK_MS && value.asDouble() < LATEST_CLOCK_MS;
-        return isClock ? NODES.stringNode("<time>") : value;
+        return isClock ? NODES.textNode("<time>") : value;
     }
 
     private String nameOf(JsonNode id) {

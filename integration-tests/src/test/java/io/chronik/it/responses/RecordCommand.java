@@ -1,5 +1,6 @@
 package io.chronik.it.responses;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.it.responses.ScenarioRun.Broker;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import tools.jackson.databind.JsonNode;
 
 /// Rewrites the responses in the scripts with those of a running Kafka. `integration-tests/requests.sh` starts it with
 /// the two ports, the directory of the scripts, and optionally the names of the scripts to record.
@@ -32,7 +32,7 @@ final class RecordCommand {
             Map<Integer, SortedMap<Integer, String>> responses = new ConcurrentHashMap<>();
             ScenarioRun.all(script, kafka, new KnownDifferences(), exchange -> {
                 if (exchange.step().kind() == Script.Kind.AWAIT) LockSupport.parkNanos(SETTLING_TIME.toNanos());
-                String response = Json.MAPPER.writeValueAsString(send(exchange));
+                String response = Json.text(send(exchange));
                 if (exchange.step().kind() != Script.Kind.PREPARE) {
                     responses
                             .computeIfAbsent(exchange.step().line(), _ -> new ConcurrentSkipListMap<>())

@@ -2,6 +2,7 @@ package io.chronik.it.responses;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -26,7 +27,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /// Builds a request from JSON with the property names of Kafka's message classes. Fields that the version does not
 /// have are left out, so one body serves all versions. A name that no version has is an error.
@@ -36,7 +36,7 @@ final class RequestBuilder {
     static ApiMessage build(ApiKeys api, int version, String body) {
         try {
             ApiMessage request = api.messageType.newRequest();
-            fill(request, api.messageType.requestSchemas()[version], Json.MAPPER.readTree(body));
+            fill(request, api.messageType.requestSchemas()[version], Json.parse(body));
             return request;
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(api + " " + body, e);
@@ -73,10 +73,10 @@ final class RequestBuilder {
             fill(nested, (Schema) field.type.arrayElementType().orElse(field.type), json);
             return nested;
         }
-        if (type == Uuid.class) return Uuid.fromString(json.asString());
-        if (type == byte[].class) return bytes(json.asString());
-        if (type == ByteBuffer.class) return ByteBuffer.wrap(bytes(json.asString()));
-        return Json.MAPPER.treeToValue(json, (Class<?>) type);
+        if (type == Uuid.class) return Uuid.fromString(json.asText());
+        if (type == byte[].class) return bytes(json.asText());
+        if (type == ByteBuffer.class) return ByteBuffer.wrap(bytes(json.asText()));
+        return Json.convert(json, (Class<?>) type);
     }
 
     /// A `List<T>`, or one of the generated subclasses of a collection of `T`.
@@ -108,7 +108,7 @@ final class RequestBuilder {
         return MemoryRecords.withRecords(
                 RecordBatch.CURRENT_MAGIC_VALUE,
                 0,
-                Compression.of(json.path("codec").asString("none")).build(),
+                Compression.of(json.path("codec").asText("none")).build(),
                 TimestampType.CREATE_TIME,
                 json.path("producer").asLong(RecordBatch.NO_PRODUCER_ID),
                 idempotent ? (short) json.path("epoch").asInt(0) : RecordBatch.NO_PRODUCER_EPOCH,

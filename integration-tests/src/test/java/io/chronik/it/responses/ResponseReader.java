@@ -2,6 +2,10 @@ package io.chronik.it.responses;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Map;
@@ -16,10 +20,6 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /// Turns a response into JSON by its schema, so that it shows exactly what was on the wire: null or empty, and which
 /// tagged fields were present.
@@ -45,11 +45,11 @@ final class ResponseReader {
                 yield array;
             }
             case MemoryRecords records -> batches(records);
-            case ByteBuffer bytes -> NODES.stringNode(text(Utils.toArray(bytes)));
+            case ByteBuffer bytes -> NODES.textNode(text(Utils.toArray(bytes)));
             case Double number -> NODES.numberNode(number);
             case Number number -> NODES.numberNode(number.longValue());
             case Boolean flag -> NODES.booleanNode(flag);
-            default -> NODES.stringNode(value.toString());
+            default -> NODES.textNode(value.toString());
         };
     }
 

@@ -2,6 +2,7 @@ package io.chronik.it.responses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
@@ -25,7 +26,6 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
 
 /// Every field of every response equals what Kafka responded, unless `differences.tsv` says why not.
 @Tag("node")
@@ -123,7 +123,7 @@ class ResponsesTest {
     }
 
     private List<Difference> unexplained(Exchange exchange) {
-        JsonNode kafka = Json.MAPPER.readTree(Objects.requireNonNull(
+        JsonNode kafka = Json.parse(Objects.requireNonNull(
                 exchange.step().recorded().get(exchange.label()), "run integration-tests/requests.sh record"));
         return Difference.between(exchange.send().get(), kafka).stream()
                 .filter(difference -> !known.explain(exchange.step().api(), difference))

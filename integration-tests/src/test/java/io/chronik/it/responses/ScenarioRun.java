@@ -1,5 +1,6 @@
 package io.chronik.it.responses;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.it.responses.Script.Scenario;
 import io.chronik.it.responses.Script.Step;
 import io.chronik.it.wire.WireClient;
@@ -19,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.awaitility.Awaitility;
-import tools.jackson.databind.JsonNode;
 
 /// One scenario at one version, on a connection of its own.
 final class ScenarioRun {

@@ -1,6 +1,5 @@
 package io.chronik.security.sasl;
 
-import io.chronik.security.sasl.Jwt.Malformed;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -8,28 +7,27 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The issuer's keys, read again when they are old and when a token names one that is not there. While they can't be
-/// read those from before count. Any thread; may wait for the source.
+/// Caches the issuer's keys. It reloads them when they are old, and when a token names an unknown key. If reloading
+/// fails, the previous keys stay in use. Thread-safe; a call may block on the source.
 final class JwksCache {
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);
-    /// Whoever sends tokens with made-up keys makes us ask no more often than that.
+    /// Limits the load that tokens with made-up key ids can put on the issuer.
     private static final long MIN_BETWEEN_READS_MS = 1_000;
 
-    /// Where the keys are.
     interface Source {
         byte[] read() throws IOException;
 
-        /// Whether it is known to have others than at the last [#read]. Cheap.
+        /// Whether the keys are known to have changed since the last [#read]. Must be cheap.
         boolean hasChanged();
     }
 
-    /// When to read them again, in milliseconds: after `refresh`, and after a failure between `retry` and `maxRetry`.
-    record Pauses(long refresh, long retry, long maxRetry) {}
+    /// After a failure, the backoff doubles from `retryMs` up to `maxRetryMs`.
+    record Intervals(long refreshMs, long retryMs, long maxRetryMs) {}
 
     private record Known(List<VerificationKey> keys, long readMs) {}
 
     private final Source source;
-    private final Pauses pauses;
+    private final Intervals intervals;
     private final LongSupplier nowMs;
     private final ReentrantLock reading = new ReentrantLock();
     private volatile Known known = new Known(List.of(), Long.MIN_VALUE / 2);
@@ -37,17 +35,17 @@ final class JwksCache {
     private int failures;
 
     /// `nowMs` is monotonic.
-    JwksCache(Source source, Pauses pauses, LongSupplier nowMs) {
+    JwksCache(Source source, Intervals intervals, LongSupplier nowMs) {
         this.source = source;
-        this.pauses = pauses;
+        this.intervals = intervals;
         this.nowMs = nowMs;
     }
 
-    /// Those that a token with this header can be signed with.
-    List<VerificationKey> of(String algorithm, String keyId) {
+    /// The keys that can have signed a token with these headers.
+    List<VerificationKey> matching(String algorithm, String keyId) {
         Known before = known;
         long now = nowMs.getAsLong();
-        boolean old = now - before.readMs() >= pauses.refresh() || source.hasChanged();
+        boolean old = now - before.readMs() >= intervals.refreshMs() || source.hasChanged();
         if (old && now >= nextReadMs && reading.tryLock()) {
             try {
                 read(now);
@@ -55,23 +53,25 @@ final class JwksCache {
                 reading.unlock();
             }
         }
-        List<VerificationKey> fitting = fitting(algorithm, keyId);
-        return fitting.isEmpty() ? newest(algorithm, keyId) : fitting;
+        List<VerificationKey> matching = cached(algorithm, keyId);
+        return matching.isEmpty() ? reloaded(algorithm, keyId) : matching;
     }
 
-    /// The same after reading the keys again, unless they have just been read.
-    List<VerificationKey> newest(String algorithm, String keyId) {
-        reading.lock(); // Whoever reads them at this moment may find it.
+    /// Like [#matching], but reloads the keys first unless they were just loaded.
+    List<VerificationKey> reloaded(String algorithm, String keyId) {
+        reading.lock(); // Wait for a reload in progress: it may bring the key.
         try {
             if (nowMs.getAsLong() >= nextReadMs) read(nowMs.getAsLong());
-            return fitting(algorithm, keyId);
+            return cached(algorithm, keyId);
         } finally {
             reading.unlock();
         }
     }
 
-    private List<VerificationKey> fitting(String algorithm, String keyId) {
-        return known.keys().stream().filter(key -> key.fits(algorithm, keyId)).toList();
+    private List<VerificationKey> cached(String algorithm, String keyId) {
+        return known.keys().stream()
+                .filter(key -> key.matches(algorithm, keyId))
+                .toList();
     }
 
     private void read(long now) {
@@ -80,14 +80,14 @@ final class JwksCache {
             known = new Known(keys, now);
             failures = 0;
             nextReadMs = nowMs.getAsLong() + MIN_BETWEEN_READS_MS;
-            LOG.atInfo().addKeyValue("keys", keys.size()).log("keys of the issuer of tokens read");
-        } catch (IOException | Malformed e) {
-            long pauseMs = Math.min(pauses.maxRetry(), pauses.retry() << Math.min(failures++, 20));
-            nextReadMs = nowMs.getAsLong() + pauseMs;
+            LOG.atInfo().addKeyValue("keys", keys.size()).log("loaded the OAUTHBEARER keys (JWKS)");
+        } catch (IOException e) {
+            long backoffMs = Math.min(intervals.maxRetryMs(), intervals.retryMs() << Math.min(failures++, 20));
+            nextReadMs = nowMs.getAsLong() + backoffMs;
             LOG.atWarn()
                     .addKeyValue("source", source)
                     .addKeyValue("reason", e.getMessage())
-                    .log("can't read the keys of the issuer of tokens; those from before count");
+                    .log("cannot load the OAUTHBEARER keys (JWKS); the previous keys stay in use");
         }
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.security.sasl;
 import io.chronik.server.net.tls.HandshakeFailure;
 import io.chronik.server.tls.HttpsSocketFactory;
 import io.chronik.server.tls.InvalidKeysException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -17,8 +18,8 @@ import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A key set at the address that the operator has set: a file, or an HTTP server, which is asked without following it
-/// elsewhere.
+/// Reads the key set at `sasl.oauthbearer.jwks.endpoint.url`, from a file or an HTTP server. Redirects are not
+/// followed.
 final class JwksEndpoint implements JwksCache.Source {
     private static final Logger LOG = LoggerFactory.getLogger(JwksEndpoint.class);
     private static final int MAX_BYTES = 1_048_576;
@@ -42,7 +43,7 @@ final class JwksEndpoint implements JwksCache.Source {
         if (!isFile()) return;
         try {
             var _ = VerificationKey.parseSet(read());
-        } catch (IOException | Jwt.Malformed e) {
+        } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("source", address)
                     .addKeyValue("reason", e instanceof NoSuchFileException ? "there is no such file" : e.getMessage())
@@ -94,7 +95,8 @@ final class JwksEndpoint implements JwksCache.Source {
         try {
             if (!tls.isEmpty() && connection instanceof HttpsURLConnection https) https.setSSLSocketFactory(sockets());
             int status = connection.getResponseCode();
-            if (status != HttpURLConnection.HTTP_OK) throw new IOException("it answers with status " + status);
+            if (status != HttpURLConnection.HTTP_OK)
+                throw new IOException("the server responded with status " + status);
             try (InputStream in = connection.getInputStream()) {
                 return bounded(in, endNs);
             }
@@ -111,12 +113,13 @@ final class JwksEndpoint implements JwksCache.Source {
     }
 
     private static byte[] bounded(InputStream in, long endNs) throws IOException {
-        java.io.ByteArrayOutputStream read = new java.io.ByteArrayOutputStream();
+        ByteArrayOutputStream read = new ByteArrayOutputStream();
         byte[] part = new byte[8_192];
         for (int count; (count = in.read(part)) >= 0; ) {
             read.write(part, 0, count);
-            if (read.size() > MAX_BYTES) throw new IOException("it has more than " + MAX_BYTES + " bytes");
-            if (endNs != Long.MAX_VALUE && System.nanoTime() - endNs > 0) throw new IOException("it is too slow");
+            if (read.size() > MAX_BYTES) throw new IOException("the JWKS is larger than " + MAX_BYTES + " bytes");
+            if (endNs != Long.MAX_VALUE && System.nanoTime() - endNs > 0)
+                throw new IOException("the response took longer than " + TIMEOUT_MS + " ms");
         }
         return read.toByteArray();
     }

@@ -99,7 +99,7 @@ public final class NodeAuthenticator implements AutoCloseable {
     private static SaslMechanism bearer(Bearer bearer) {
         JwksCache keys = new JwksCache(
                 new JwksEndpoint(bearer.keys(), bearer.keysTls()),
-                new JwksCache.Pauses(bearer.refreshMs(), bearer.retryMs(), bearer.maxRetryMs()),
+                new JwksCache.Intervals(bearer.refreshMs(), bearer.retryMs(), bearer.maxRetryMs()),
                 () -> NANOSECONDS.toMillis(System.nanoTime()));
         return new OAuthBearerMechanism(new JwtValidator(bearer, keys), System::currentTimeMillis);
     }

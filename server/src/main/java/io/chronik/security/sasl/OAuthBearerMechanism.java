@@ -1,7 +1,6 @@
 package io.chronik.security.sasl;
 
-import io.chronik.security.sasl.JwtValidator.Valid;
-import io.chronik.security.sasl.Jwt.Malformed;
+import io.chronik.security.sasl.JwtValidator.ValidToken;
 import java.util.function.LongSupplier;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
@@ -48,12 +47,12 @@ final class OAuthBearerMechanism implements SaslMechanism {
             switch (question) {
                 case OAuthBearerValidatorCallback asked -> {
                     try {
-                        Valid token = tokens.check(asked.tokenValue(), wallMs.getAsLong());
+                        ValidToken token = tokens.validate(asked.tokenValue(), wallMs.getAsLong());
                         claimed = token.principalName();
                         user = new AuthenticatedUser(
                                 new KafkaPrincipal(KafkaPrincipal.USER_TYPE, claimed), token.lifetimeMs(), () -> true);
                         asked.token(token);
-                    } catch (Malformed bad) {
+                    } catch (InvalidTokenException bad) {
                         cause = bad.getMessage();
                         asked.error("invalid_token", null, null);
                     }

@@ -3,8 +3,7 @@ package io.chronik.security.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.security.sasl.JwtValidator.Valid;
-import io.chronik.security.sasl.Jwt.Malformed;
+import io.chronik.security.sasl.JwtValidator.ValidToken;
 import io.chronik.server.config.sasl.SaslConfig.Bearer;
 import io.chronik.server.security.Spoilt;
 import java.io.IOException;
@@ -66,7 +65,8 @@ class JwtValidatorTest {
                 60_000,
                 100,
                 400);
-        return new JwtValidator(rules, new JwksCache(keys, new JwksCache.Pauses(60_000, 100, 400), () -> keys.nowMs));
+        return new JwtValidator(
+                rules, new JwksCache(keys, new JwksCache.Intervals(60_000, 100, 400), () -> keys.nowMs));
     }
 
     @ParameterizedTest
@@ -75,12 +75,12 @@ class JwtValidatorTest {
                 "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA", "Ed25519",
                 "Ed448"
             })
-    void takesTokensSignedByEachAlgorithmWithAPrivateKey(String algorithm) throws Malformed {
+    void takesTokensSignedByEachAlgorithmWithAPrivateKey(String algorithm) throws InvalidTokenException {
         // Given
         Issuer issuer = Issuer.of("k", algorithm);
 
         // When
-        Valid token = tokens(new Keys(ISSUER, issuer)).check(issuer.token(CLAIMS), NOW_MS);
+        ValidToken token = tokens(new Keys(ISSUER, issuer)).validate(issuer.token(CLAIMS), NOW_MS);
 
         // Then
         assertThat(token.principalName()).isEqualTo("alice");
@@ -91,21 +91,21 @@ class JwtValidatorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        "https://issuer"       | "https://issuer2"  | another issuer
-        "iss":"https://issuer",|                    | another issuer
-        "chronik"              | "chronik2"         | another audience
-        "aud":["other","chronik"], |                | another audience
-        "exp":1000600,         |                    | without a time that it needs: exp
-        "exp":1000600          | "exp":"1000600"    | without a time that it needs: exp
-        "exp":1000600          | "exp":1e99         | without a time that it needs: exp
-        "iat":1000000,         |                    | without a time that it needs: iat
+        "https://issuer"       | "https://issuer2"  | issuer does not match
+        "iss":"https://issuer",|                    | issuer does not match
+        "chronik"              | "chronik2"         | audience does not match
+        "aud":["other","chronik"], |                | audience does not match
+        "exp":1000600,         |                    | no valid exp claim
+        "exp":1000600          | "exp":"1000600"    | claim of the wrong type
+        "exp":1000600          | "exp":1e99         | no valid exp claim
+        "iat":1000000,         |                    | no valid iat claim
         "exp":1000600          | "exp":999970       | has expired
         "iat":1000000          | "iat":1000031      | not valid yet
         "iat":1000000          | "iat":1,"nbf":1000031 | not valid yet
-        "sub":"alice",         |                    | names no user
-        "alice"                | ""                 | names no user
-        "alice"                | 7                  | names no user
-        "sub"                  | "sub":"bob","sub"  | not JSON
+        "sub":"alice",         |                    | no user name
+        "alice"                | ""                 | no user name
+        "alice"                | 7                  | no user name
+        "sub"                  | "sub":"bob","sub"  | invalid JSON
         """, quoteCharacter = '`')
     void refusesClaimsThatDoNotFit(String part, String instead, String cause) {
         // Given
@@ -113,16 +113,52 @@ class JwtValidatorTest {
         assertThat(claims).isNotEqualTo(CLAIMS);
 
         // Then
-        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).check(ISSUER.token(claims), NOW_MS))
-                .isInstanceOf(Malformed.class)
-                .hasMessageContaining(cause);
+        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).validate(ISSUER.token(claims), NOW_MS))
+                .isInstanceOf(InvalidTokenException.class)
+                .hasMessageContaining(cause)
+                .hasMessageNotContainingAny("alice", "https://issuer", Issuer.base64(claims))
+                .hasNoCause();
     }
 
     @Test
-    void clocksMayDifferABit() throws Malformed {
+    void aKeyIsUsedOnlyForItsOwnAlgorithmAndCurve() {
+        // Given
+        Issuer edwards = Issuer.of("ed", "Ed25519");
+        Keys keys = new Keys();
+        String restricted = ISSUER.key().replace("\"use\"", "\"alg\":\"PS256\",\"use\"");
+        keys.set = ("{\"keys\":[" + restricted + "," + edwards.key() + "]}").getBytes(StandardCharsets.UTF_8);
+
+        // Then
+        for (String token : List.of(ISSUER.token(CLAIMS), edwards.token("{\"alg\":\"Ed448\"}", CLAIMS)))
+            assertThatThrownBy(() -> tokens(keys).validate(token, NOW_MS)).hasMessageContaining("unknown key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[]",
+                "null",
+                "{\"alg\":7}",
+                "{\"alg\":\"RS256\",\"kid\":[]}",
+                "{\"cty\":\"JWT\"}",
+                "{\"enc\":\"A128GCM\"}"
+            })
+    void aMalformedHeaderIsRejected(String header) {
+        refused(ISSUER.token(header, CLAIMS), "token");
+    }
+
+    @Test
+    void deeplyNestedJsonIsRejected() {
+        String nested = "[".repeat(20_000) + "]".repeat(20_000);
+        for (String name : List.of("alg", "kid", "cty", "crit"))
+            refused(ISSUER.token("{\"" + name + "\":" + nested + "}", CLAIMS), "token");
+    }
+
+    @Test
+    void clocksMayDifferABit() throws InvalidTokenException {
         JwtValidator tokens = tokens(new Keys(ISSUER));
         for (long nowMs : new long[] {970_000_000L + 30_000_000L - 30_000L, 1_000_629_999L})
-            assertThat(tokens.check(ISSUER.token(CLAIMS), nowMs).principalName())
+            assertThat(tokens.validate(ISSUER.token(CLAIMS), nowMs).principalName())
                     .isEqualTo("alice");
     }
 
@@ -143,27 +179,29 @@ class JwtValidatorTest {
         String critical = ISSUER.token("{\"alg\":\"RS256\",\"kid\":\"k1\",\"crit\":[\"x\"],\"x\":1}", CLAIMS);
 
         // Then
-        refused(unsigned, "without a signature by a private key");
-        refused(unsigned.replace(Issuer.base64("{\"alg\":\"none\"}"), Issuer.base64("{\"alg\":\"NoNe\"}")), "without");
-        refused(withPublicKey, "without a signature by a private key");
-        refused(foreign, "wrong signature");
+        refused(unsigned, "not signed with a supported");
+        refused(
+                unsigned.replace(Issuer.base64("{\"alg\":\"none\"}"), Issuer.base64("{\"alg\":\"NoNe\"}")),
+                "not signed");
+        refused(withPublicKey, "not signed with a supported");
+        refused(foreign, "invalid signature");
         refused(unknown, "unknown key");
-        refused(moved, "wrong signature");
-        refused(critical, "extensions that are not known");
+        refused(moved, "invalid signature");
+        refused(critical, "unsupported extensions");
     }
 
     private static void refused(String token, String cause) {
-        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).check(token, NOW_MS))
-                .isInstanceOf(Malformed.class)
+        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).validate(token, NOW_MS))
+                .isInstanceOf(InvalidTokenException.class)
                 .hasMessageContaining(cause);
     }
 
     @Test
-    void aNewKeyOfTheIssuerCountsAtOnce() throws Malformed {
+    void aNewKeyOfTheIssuerCountsAtOnce() throws InvalidTokenException {
         // Given
         Keys keys = new Keys(ISSUER);
         JwtValidator tokens = tokens(keys);
-        tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+        tokens.validate(ISSUER.token(CLAIMS), NOW_MS);
 
         // When
         Issuer next = Issuer.of("k2", "ES256");
@@ -171,18 +209,18 @@ class JwtValidatorTest {
         keys.nowMs = 1_000;
 
         // Then
-        assertThat(tokens.check(next.token(CLAIMS), NOW_MS).principalName()).isEqualTo("alice");
-        assertThatThrownBy(() -> tokens.check(ISSUER.token(CLAIMS), NOW_MS)).hasMessageContaining("unknown key");
+        assertThat(tokens.validate(next.token(CLAIMS), NOW_MS).principalName()).isEqualTo("alice");
+        assertThatThrownBy(() -> tokens.validate(ISSUER.token(CLAIMS), NOW_MS)).hasMessageContaining("unknown key");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"{\"alg\":\"ES256\"}", "{\"alg\":\"ES256\",\"kid\":\"any\"}"})
-    void keysWithoutIdsAreAcceptedAndCanBeRotated(String header) throws Malformed {
+    void keysWithoutIdsAreAcceptedAndCanBeRotated(String header) throws InvalidTokenException {
         // Given
         Issuer first = Issuer.of("", "ES256");
         Keys keys = new Keys(first);
         JwtValidator tokens = tokens(keys);
-        tokens.check(first.token(header, CLAIMS), NOW_MS);
+        tokens.validate(first.token(header, CLAIMS), NOW_MS);
 
         // When
         Issuer next = Issuer.of("", "ES256");
@@ -190,37 +228,37 @@ class JwtValidatorTest {
         keys.nowMs = 1_000;
 
         // Then
-        assertThat(tokens.check(next.token(header, CLAIMS), NOW_MS).principalName())
+        assertThat(tokens.validate(next.token(header, CLAIMS), NOW_MS).principalName())
                 .isEqualTo("alice");
-        assertThatThrownBy(() -> tokens.check(first.token(header, CLAIMS), NOW_MS))
-                .hasMessageContaining("wrong signature");
+        assertThatThrownBy(() -> tokens.validate(first.token(header, CLAIMS), NOW_MS))
+                .hasMessageContaining("invalid signature");
     }
 
     @Test
-    void aKeyMayBePublishedInStandardBase64() throws Malformed {
+    void aKeyMayBePublishedInStandardBase64() throws InvalidTokenException {
         Keys keys = new Keys();
         String padded = ISSUER.key().replace('-', '+').replace('_', '/').replace("\",\"e\"", "==\",\"e\"");
         keys.set = ("{\"keys\":[" + padded + "]}").getBytes(StandardCharsets.UTF_8);
-        assertThat(tokens(keys).check(ISSUER.token(CLAIMS), NOW_MS).principalName())
+        assertThat(tokens(keys).validate(ISSUER.token(CLAIMS), NOW_MS).principalName())
                 .isEqualTo("alice");
     }
 
     @Test
-    void theKeysFromBeforeCountWhileTheIssuerIsGone() throws Malformed {
+    void theKeysFromBeforeCountWhileTheIssuerIsGone() throws InvalidTokenException {
         // Given
         Keys keys = new Keys(ISSUER);
         JwtValidator tokens = tokens(keys);
-        tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+        tokens.validate(ISSUER.token(CLAIMS), NOW_MS);
 
         // When
         keys.broken = true;
         keys.nowMs = 120_000;
 
         // Then
-        for (int i = 0; i < 10; i++) tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+        for (int i = 0; i < 10; i++) tokens.validate(ISSUER.token(CLAIMS), NOW_MS);
         assertThat(keys.reads).isEqualTo(2);
         keys.nowMs += 100;
-        tokens.check(ISSUER.token(CLAIMS), NOW_MS);
+        tokens.validate(ISSUER.token(CLAIMS), NOW_MS);
         assertThat(keys.reads).isEqualTo(3);
     }
 
@@ -230,7 +268,8 @@ class JwtValidatorTest {
         JwtValidator tokens = tokens(keys);
         Issuer other = Issuer.of("other", "ES256");
         for (keys.nowMs = 0; keys.nowMs < 10_000; keys.nowMs += 10)
-            assertThatThrownBy(() -> tokens.check(other.token(CLAIMS), NOW_MS)).hasMessageContaining("unknown key");
+            assertThatThrownBy(() -> tokens.validate(other.token(CLAIMS), NOW_MS))
+                    .hasMessageContaining("unknown key");
         assertThat(keys.reads).isEqualTo(10);
     }
 
@@ -246,8 +285,8 @@ class JwtValidatorTest {
         String other = token.substring(0, token.length() - 1) + alphabet.charAt(last + 1);
 
         // Then
-        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).check(other, NOW_MS))
-                .isInstanceOf(Malformed.class)
+        assertThatThrownBy(() -> tokens(new Keys(ISSUER)).validate(other, NOW_MS))
+                .isInstanceOf(InvalidTokenException.class)
                 .hasMessageContaining("not Base64");
     }
 
@@ -258,9 +297,9 @@ class JwtValidatorTest {
         byte[] token = ISSUER.token(CLAIMS).getBytes(StandardCharsets.US_ASCII);
         for (long seed = 0; seed < Spoilt.count(3_000); seed++) {
             String spoilt = new String(Spoilt.of(token, new Random(seed)), StandardCharsets.ISO_8859_1);
-            assertThatThrownBy(() -> tokens.check(spoilt, NOW_MS))
+            assertThatThrownBy(() -> tokens.validate(spoilt, NOW_MS))
                     .as("seed " + seed + ": " + spoilt)
-                    .isInstanceOf(Malformed.class);
+                    .isInstanceOf(InvalidTokenException.class);
         }
     }
 
@@ -279,6 +318,6 @@ class JwtValidatorTest {
             })
     void aSetWithoutAUsableKeyIsRefused(String set) {
         assertThatThrownBy(() -> VerificationKey.parseSet(set.getBytes(StandardCharsets.UTF_8)))
-                .isInstanceOf(Malformed.class);
+                .isInstanceOf(IOException.class);
     }
 }

@@ -35,7 +35,7 @@ class OAuthBearerMechanismTest {
 
     private static SaslExchange begin() {
         Bearer rules = new Bearer(URI.create("file:///x"), Map.of(), "i", List.of("a"), "sub", "scope", 0, 1_000, 1, 1);
-        JwksCache keys = new JwksCache(new Keys(), new JwksCache.Pauses(1_000, 1, 1), () -> 0);
+        JwksCache keys = new JwksCache(new Keys(), new JwksCache.Intervals(1_000, 1, 1), () -> 0);
         return new OAuthBearerMechanism(new JwtValidator(rules, keys), () -> 1_500_000).begin();
     }
 
@@ -55,7 +55,10 @@ class OAuthBearerMechanismTest {
     @Test
     void aRefusalIsToldAtOnceInTheWordsOfTheProtocol() {
         assertThat(begin().next(message(ISSUER.token(CLAIMS.replace("\"a\"", "\"b\"")))))
-                .isEqualTo(new SaslStep.Rejected("", "token for another audience", "{\"status\":\"invalid_token\"}"));
+                .isEqualTo(new SaslStep.Rejected(
+                        "",
+                        "token's audience does not match sasl.oauthbearer.expected.audience",
+                        "{\"status\":\"invalid_token\"}"));
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,7 +15,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import tools.jackson.databind.json.JsonMapper;
 
 class LogLinesTest {
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
@@ -35,7 +36,7 @@ class LogLinesTest {
     }
 
     @Test
-    void jsonHasTheKeyValuesAsFields() {
+    void jsonHasTheKeyValuesAsFields() throws JsonProcessingException {
         // When
         logger(LogFormat.JSON)
                 .atWarn()
@@ -45,7 +46,7 @@ class LogLinesTest {
                 .log("disk full");
 
         // Then
-        Map<?, ?> fields = JsonMapper.shared().readValue(lines(), Map.class);
+        Map<?, ?> fields = new JsonMapper().readValue(lines(), Map.class);
         assertThat(fields.get("level")).isEqualTo("WARN");
         assertThat(fields.get("level_")).isEqualTo("x");
         assertThat(fields.get("logger")).isEqualTo("io.chronik.replication.Partition");
