@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.console.Console;
-import io.chronik.coordinators.transactions.TransactionSettings;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.ClusterConfig;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.transactions.coordinator.TransactionSettings;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;

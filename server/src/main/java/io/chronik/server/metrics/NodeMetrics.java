@@ -1,6 +1,5 @@
 package io.chronik.server.metrics;
 
-import io.chronik.coordinators.transactions.TransactionMeter;
 import io.chronik.security.quota.ThrottleMeter;
 import io.chronik.security.sasl.AuthenticationMeter;
 import io.chronik.server.api.records.FetchMeter;
@@ -14,6 +13,7 @@ import io.chronik.server.quorum.transport.RaftTransport;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.sentinel.SentinelMeter;
 import io.chronik.server.tls.CertificateMeter;
+import io.chronik.transactions.coordinator.TransactionMeter;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;

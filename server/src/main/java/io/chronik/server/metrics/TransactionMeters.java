@@ -1,9 +1,9 @@
 package io.chronik.server.metrics;
 
-import io.chronik.coordinators.transactions.TransactionMeter;
 import io.chronik.server.metrics.MetricsSource.Partition;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.metrics.MetricsSource.Transactions;
+import io.chronik.transactions.coordinator.TransactionMeter;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;

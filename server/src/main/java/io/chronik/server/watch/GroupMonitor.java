@@ -1,7 +1,7 @@
 package io.chronik.server.watch;
 
-import io.chronik.coordinators.groups.GroupStatus;
-import io.chronik.coordinators.groups.Groups;
+import io.chronik.groups.coordinator.GroupStatus;
+import io.chronik.groups.coordinator.Groups;
 import io.chronik.server.metrics.MetricsSource;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.chronik.server.watch;
 
 import io.chronik.admin.ChronikTaggedField;
 import io.chronik.admin.cluster.StatsSample;
-import io.chronik.coordinators.groups.Groups;
+import io.chronik.groups.coordinator.Groups;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;

@@ -4,7 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.group.NextRecord;
 import io.chronik.admin.record.LeaderClient;
-import io.chronik.coordinators.groups.GroupStatus;
+import io.chronik.groups.coordinator.GroupStatus;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;

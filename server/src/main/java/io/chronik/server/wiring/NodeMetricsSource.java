@@ -155,7 +155,7 @@ public final class NodeMetricsSource implements MetricsSource {
         return new Undecided(view.highWatermark() - end.offset(), late.ageMs(end), late.isLate(end));
     }
 
-    private static Transactions transactions(io.chronik.coordinators.transactions.Transactions coordinator) {
+    private static Transactions transactions(io.chronik.transactions.coordinator.Transactions coordinator) {
         return new Transactions(
                 answer(coordinator.openCount()),
                 coordinator.measured("partition-load-time-max"),

@@ -1,6 +1,5 @@
 package io.chronik.server.wiring;
 
-import io.chronik.coordinators.transactions.TransactionSettings;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.feature.Lifecycle;
@@ -13,6 +12,7 @@ import io.chronik.server.replica.ReplicaFetchSettings;
 import io.chronik.server.replica.ReplicaFetchers;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.replica.ReplicationThrottles;
+import io.chronik.transactions.coordinator.TransactionSettings;
 import java.util.function.LongSupplier;
 
 /// The partition replicas of a node, and what brings them records from other nodes.

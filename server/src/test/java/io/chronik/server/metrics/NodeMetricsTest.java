@@ -2,7 +2,6 @@ package io.chronik.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.coordinators.transactions.TransactionMeter.Count;
 import io.chronik.server.metrics.MetricsSource.Group;
 import io.chronik.server.metrics.MetricsSource.Node;
 import io.chronik.server.metrics.MetricsSource.Offset;
@@ -12,6 +11,7 @@ import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.metrics.MetricsSource.Topic;
 import io.chronik.server.metrics.MetricsSource.Transactions;
 import io.chronik.server.metrics.MetricsSource.Undecided;
+import io.chronik.transactions.coordinator.TransactionMeter.Count;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

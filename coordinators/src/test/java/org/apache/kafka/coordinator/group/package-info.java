@@ -1,4 +1,4 @@
-/// What is not public in Kafka's group coordinator, for [LaneGroups][io.chronik.coordinators.groups.LaneGroups].
+/// What is not public in Kafka's group coordinator, for [LaneGroups][io.chronik.groups.coordinator.LaneGroups].
 @NullMarked
 package org.apache.kafka.coordinator.group;
 

@@ -1,6 +1,6 @@
 package io.chronik.server.config.validation;
 
-import io.chronik.coordinators.groups.GroupSettings;
+import io.chronik.groups.coordinator.GroupSettings;
 import io.chronik.server.config.NodeSettings;
 import java.util.List;
 import org.apache.kafka.common.KafkaException;

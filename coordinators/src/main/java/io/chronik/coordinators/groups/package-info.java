@@ -1,8 +1,0 @@
-/// Consumer groups, classic (KIP-62, 345, 429) and new (KIP-848): Kafka's group coordinator library on our log.
-///
-/// Start reading at [Groups][io.chronik.coordinators.groups.Groups], the one class that the server uses. Only this
-/// package names the types of `kafka-group-coordinator`: they are internal to Kafka and pinned to one version.
-@NullMarked
-package io.chronik.coordinators.groups;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.chronik.coordinators.transactions;
-
-/// What a producer has to say with everything that it writes.
-public record ProducerAndEpoch(long producerId, short epoch) {
-    static ProducerAndEpoch of(Transaction transaction) {
-        return new ProducerAndEpoch(transaction.producerId(), transaction.epoch());
-    }
-}

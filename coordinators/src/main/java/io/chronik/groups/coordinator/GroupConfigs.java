@@ -1,0 +1,56 @@
+package io.chronik.groups.coordinator;
+
+import io.chronik.metadata.ClusterImage;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Settings that change while the node runs, carried from the image to the coordinator: those of single groups
+/// (KIP-848: `consumer.session.timeout.ms`…) and those that the node has for all others. One thread.
+final class GroupConfigs {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupConfigs.class);
+
+    private final int nodeId;
+    private final GroupSettings ofNode;
+    private ClusterImage seen = ClusterImage.EMPTY;
+
+    GroupConfigs(int nodeId, GroupSettings ofNode) {
+        this.nodeId = nodeId;
+        this.ofNode = ofNode;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // What did not change is shared.
+    void advanceTo(ClusterImage next, GroupCoordinator coordinator) {
+        if (next.configs() != seen.configs()) {
+            ofNode.follow(nodeId, next);
+            next.configs().forEach((resource, settings) -> {
+                if (isGroup(resource) && seen.configs().get(resource) != settings) {
+                    tell(coordinator, resource.name(), settings);
+                }
+            });
+            seen.configs().keySet().stream()
+                    .filter(resource -> isGroup(resource) && !next.configs().containsKey(resource))
+                    .forEach(resource -> tell(coordinator, resource.name(), Map.of()));
+        }
+        seen = next;
+    }
+
+    /// The library checks settings again, perhaps by other rules than those by which they were taken. A group whose
+    /// settings it refuses keeps those that it has, and the others get theirs.
+    private static void tell(GroupCoordinator coordinator, String groupId, Map<String, String> settings) {
+        Properties properties = new Properties();
+        properties.putAll(settings);
+        try {
+            coordinator.updateGroupConfig(groupId, properties);
+        } catch (RuntimeException e) {
+            LOG.atWarn().addKeyValue("group", groupId).setCause(e).log("Settings of a group were refused");
+        }
+    }
+
+    private static boolean isGroup(ConfigResource resource) {
+        return resource.type() == ConfigResource.Type.GROUP;
+    }
+}

@@ -1,0 +1,102 @@
+package io.chronik.groups.coordinator;
+
+import io.chronik.coordinators.CoordinatorShards;
+import io.chronik.coordinators.ShardPorts;
+import io.chronik.metadata.ClusterImage;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.coordinator.group.GroupCoordinator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Kafka's group coordinator for one `__consumer_offsets`, and who waits for its answers.
+final class GroupShards implements CoordinatorShards {
+    private static final Logger LOG = LoggerFactory.getLogger(GroupShards.class);
+
+    private final GroupCoordinator library;
+    private final ClassicMembers members;
+    private final GroupConfigs configs;
+    private final GroupAdmission admission;
+    private TopicMetadata topics = new TopicMetadata();
+    /// The newest image that the library did not take.
+    private @Nullable ClusterImage missed;
+
+    /// `library` is not started yet, tells `members` of partitions that are unloaded, and keeps
+    /// `ledgers` up to date.
+    GroupShards(
+            GroupCoordinator library,
+            ClassicMembers members,
+            GroupConfigs configs,
+            GroupLedgers ledgers,
+            ShardPorts ports) {
+        this.library = library;
+        this.members = members;
+        this.configs = configs;
+        this.admission = new GroupAdmission(ledgers, ports.partitionCount(), ports.timer());
+        library.startup(ports::partitionCount);
+    }
+
+    GroupCoordinator library() {
+        return library;
+    }
+
+    GroupAdmission admission() {
+        return admission;
+    }
+
+    /// Who waits for others of a classic group.
+    ClassicMembers members() {
+        return members;
+    }
+
+    @Override
+    public void load(int partition, int leaderEpoch) {
+        library.onElection(partition, leaderEpoch);
+    }
+
+    @Override
+    public void unload(int partition) {
+        library.onResignation(partition, OptionalInt.empty());
+    }
+
+    /// The library blocks while it deletes the offsets of deleted topics. What it did not take comes again before the
+    /// next image: a topic of which that one knows nothing any more may have offsets.
+    @Override
+    public void onImage(ClusterImage image) {
+        admission.onImage(image);
+        configs.advanceTo(image, library);
+        if (missed != null) tell(missed);
+        missed = tell(image) ? null : image;
+    }
+
+    private boolean tell(ClusterImage image) {
+        TopicMetadata next = topics.copy();
+        try {
+            next.advanceTo(image).ifPresent(step -> library.onMetadataUpdate(step.delta(), step.image()));
+            topics = next;
+            return true;
+        } catch (RuntimeException e) {
+            LOG.atError()
+                    .addKeyValue("appliedIndex", image.appliedIndex())
+                    .setCause(e)
+                    .log("Groups could not follow a metadata change; they are told of it again with the next");
+            return false;
+        }
+    }
+
+    /// A question to all partitions stands behind what they were told before.
+    @Override
+    public CompletableFuture<Void> whenIdle() {
+        return library.listGroups(InternalContext.of(ApiKeys.LIST_GROUPS), new ListGroupsRequestData())
+                .handle((_, _) -> null);
+    }
+
+    @Override
+    public void shutdown() {
+        library.shutdown();
+        admission.close();
+    }
+}

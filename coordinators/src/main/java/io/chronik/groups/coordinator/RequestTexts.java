@@ -1,0 +1,47 @@
+package io.chronik.groups.coordinator;
+
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
+import org.jspecify.annotations.Nullable;
+
+/// Refuses texts that no answer and no record can hold, before they get into a group that nobody could be told of
+/// then. They come in with at most [#MAX_BYTES], and grow where the library adds to them, and where bytes that are not
+/// UTF-8 were replaced.
+final class RequestTexts {
+    static final int MAX_BYTES = Short.MAX_VALUE;
+
+    /// What the library makes a member's id with: a dash and a UUID behind another name.
+    static final int ID_BYTES = 1 + new UUID(0, 0).toString().length();
+
+    private RequestTexts() {}
+
+    /// Whoever has no id yet is given one that begins with the instance's, or else the client's.
+    static void check(JoinGroupRequestData request, @Nullable String clientId) {
+        check(request);
+        String instanceId = request.groupInstanceId();
+        boolean needsId = request.memberId().isEmpty();
+        check("group instance id", instanceId, needsId ? ID_BYTES : 0);
+        check("client id", clientId, needsId && instanceId == null ? ID_BYTES : 0);
+    }
+
+    /// All texts of `request`, whose latest version has all fields.
+    static void check(ApiMessage request) {
+        try {
+            request.size(new ObjectSerializationCache(), request.highestSupportedVersion());
+        } catch (RuntimeException e) {
+            throw new InvalidRequestException(e.getMessage(), e);
+        }
+    }
+
+    /// `text` has room for `more` bytes.
+    static void check(String what, @Nullable String text, int more) {
+        int most = MAX_BYTES - more;
+        if (text != null && text.length() > most / 3 && text.getBytes(StandardCharsets.UTF_8).length > most) {
+            throw new InvalidRequestException("The " + what + " is longer than " + most + " bytes.");
+        }
+    }
+}

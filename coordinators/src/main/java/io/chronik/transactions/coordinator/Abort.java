@@ -1,0 +1,35 @@
+package io.chronik.transactions.coordinator;
+
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
+
+/// The transaction that is open since `startMs` is aborted, because its time is over. Its producer is fenced by a new
+/// epoch.
+record Abort(long startMs, short version) implements TransactionRequest<Boolean> {
+    /// The answer tells whether it was still open.
+    @Override
+    public Decision<Boolean> decide(@Nullable Transaction known, long freshProducerId, long nowMs) {
+        if (known == null || known.status() != Transaction.Status.ONGOING || known.startMs() != startMs) {
+            return new Decision.Answer<>(false);
+        }
+        return needsProducerId(known, version, freshProducerId)
+                ? new Decision.NeedsProducerId<>()
+                : new Decision.Change<>(aborting(known, version, freshProducerId, nowMs), true);
+    }
+
+    /// For a request that can't be answered while `known` is open.
+    static <T> Decision<T> first(Transaction known, short version, long freshProducerId, long nowMs) {
+        return needsProducerId(known, version, freshProducerId)
+                ? new Decision.NeedsProducerId<>()
+                : new Decision.EndFirst<>(aborting(known, version, freshProducerId, nowMs));
+    }
+
+    private static boolean needsProducerId(Transaction known, short version, long freshProducerId) {
+        return version >= Transaction.RAISING_EPOCHS && known.isExhausted() && freshProducerId < 0;
+    }
+
+    private static Transaction aborting(Transaction known, short version, long freshProducerId, long nowMs) {
+        boolean moves = version >= Transaction.RAISING_EPOCHS && known.isExhausted();
+        return known.ending(false, true, moves ? freshProducerId : RecordBatch.NO_PRODUCER_ID, version, nowMs);
+    }
+}

@@ -1,0 +1,36 @@
+package io.chronik.transactions.coordinator;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.TopicPartition;
+
+/// Tells the leaders of partitions that a transaction has ended. Any thread.
+public interface MarkerWriter {
+    /// Completes when each of the partitions has the marker, committed, or is not there any more. Tries until then,
+    /// unless the end is not wanted any more: then it may stay open.
+    CompletableFuture<Void> write(End end);
+
+    /// The end of one transaction. `isWanted` turns false when another node coordinates it.
+    record End(
+            ProducerAndEpoch producer,
+            int coordinatorEpoch,
+            boolean commits,
+            short version,
+            Set<TopicPartition> partitions,
+            BooleanSupplier isWanted) {
+        private static final Comparator<TopicPartition> ORDER =
+                Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
+        /// They are told in the order of their names.
+        public End {
+            SortedSet<TopicPartition> inOrder = new TreeSet<>(ORDER);
+            inOrder.addAll(partitions);
+            partitions = Collections.unmodifiableSortedSet(inOrder);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.chronik.transactions.coordinator;
+
+import io.chronik.coordinators.InternalTopic;
+import io.chronik.metadata.MetadataLevels;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
+import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
+
+/// The settings of transactions, under Kafka's names (`transaction.*`, `transactional.id.expiration.ms`).
+///
+/// @param maxTimeoutMs the longest time-out that a producer may ask for
+/// @param idExpirationMs how long an idle transactional id is remembered
+/// @param expiryCheckMs how often it is looked for such ones
+/// @param twoPhaseCommit whether transactions without a time-out are taken (KIP-939)
+public record TransactionSettings(
+        InternalTopic stateTopic,
+        int loadBufferBytes,
+        int maxTimeoutMs,
+        long idExpirationMs,
+        long expiryCheckMs,
+        boolean twoPhaseCommit) {
+
+    /// Reads the keys it knows from `properties` and ignores the others. A bad value throws `ConfigException` with a
+    /// sentence that names the key.
+    public static TransactionSettings of(Map<String, String> properties) {
+        ConfigDef keys =
+                Utils.mergeConfigs(List.of(TransactionLogConfig.CONFIG_DEF, TransactionStateManagerConfig.CONFIG_DEF));
+        AbstractConfig config = new AbstractConfig(keys, properties, false);
+        TransactionStateManagerConfig states = new TransactionStateManagerConfig(config);
+        TransactionLogConfig log = new TransactionLogConfig(config);
+        return new TransactionSettings(
+                stateTopic(log, properties),
+                log.transactionLoadBufferSize(),
+                states.transactionMaxTimeoutMs(),
+                states.transactionalIdExpirationMs(),
+                states.transactionRemoveExpiredTransactionalIdCleanupIntervalMs(),
+                states.transaction2PCEnabled());
+    }
+
+    /// `__transaction_state`: compacted. How many replicas have to be in sync follows from their number, unless the
+    /// properties say it.
+    private static InternalTopic stateTopic(TransactionLogConfig log, Map<String, String> properties) {
+        Map<String, String> configs = new HashMap<>(Map.of(
+                TopicConfig.CLEANUP_POLICY_CONFIG,
+                TopicConfig.CLEANUP_POLICY_COMPACT,
+                TopicConfig.COMPRESSION_TYPE_CONFIG,
+                "uncompressed",
+                TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
+                "false",
+                TopicConfig.SEGMENT_BYTES_CONFIG,
+                Integer.toString(log.transactionTopicSegmentBytes())));
+        String minIsr = properties.get(TransactionLogConfig.TRANSACTIONS_TOPIC_MIN_ISR_CONFIG);
+        if (minIsr != null) configs.put(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, minIsr);
+        return new InternalTopic(
+                Topic.TRANSACTION_STATE_TOPIC_NAME,
+                log.transactionTopicPartitions(),
+                log.transactionTopicReplicationFactor(),
+                configs,
+                MetadataLevels.TRANSACTIONS);
+    }
+}

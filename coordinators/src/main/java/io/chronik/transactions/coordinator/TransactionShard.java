@@ -1,0 +1,236 @@
+package io.chronik.transactions.coordinator;
+
+import io.chronik.base.MemoryPool;
+import io.chronik.transactions.coordinator.Decision.Answer;
+import io.chronik.transactions.coordinator.Decision.Change;
+import io.chronik.transactions.coordinator.Decision.EndFirst;
+import io.chronik.transactions.coordinator.Decision.NeedsProducerId;
+import io.chronik.transactions.coordinator.Decision.Wait;
+import io.chronik.transactions.coordinator.TransactionMeter.Count;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
+import org.apache.kafka.common.errors.NotCoordinatorException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorMetadataImage;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorShard;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorTimer;
+import org.apache.kafka.timeline.SnapshotRegistry;
+import org.apache.kafka.timeline.TimelineHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// The transactional ids in one partition of `__transaction_state`. Everything runs as an event of that partition, one
+/// after the other. What is written counts from then on for the events that follow; who asked is answered when it is
+/// committed.
+final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
+    private static final String EXPIRY = "expiry";
+    private static final int EXPIRED_AT_ONCE = 1_000;
+    private static final long NEXT_EXPIRED_MS = 100;
+    private static final long LOOK_MS = 100;
+
+    /// Where this partition's work goes that is not its own.
+    ///
+    /// @param version the transaction version of the cluster
+    /// @param ending hears of each transaction that is ending, when that is committed
+    /// @param timeOut asks for the transaction of an id to be aborted, because its time is over
+    record Context(
+            TransactionSettings settings,
+            IntSupplier version,
+            BiConsumer<String, Transaction> ending,
+            BiConsumer<String, Transaction> timeOut,
+            TransactionMeter meter,
+            MemoryPool memory) {}
+
+    private final TimelineHashMap<String, Transaction> transactions;
+    private final TransactionMemory memory;
+    private final CoordinatorTimer<CoordinatorRecord> timer;
+    private final Time time;
+    private final Context surroundings;
+
+    /// Who waits for the end of an id's transaction, the first ones first.
+    private final Map<String, List<CompletableFuture<Void>>> waiting = new HashMap<>();
+
+    /// The newest record that was made here, and what it stands for.
+    private @Nullable Written written;
+
+    private record Written(CoordinatorRecord record, Transaction transaction) {}
+
+    TransactionShard(
+            SnapshotRegistry snapshots, CoordinatorTimer<CoordinatorRecord> timer, Time time, Context surroundings) {
+        this.transactions = new TimelineHashMap<>(snapshots, 0);
+        this.memory = new TransactionMemory(snapshots, surroundings.memory);
+        this.timer = timer;
+        this.time = time;
+        this.surroundings = surroundings;
+    }
+
+    /// What became of a question: its answer, or when to ask again.
+    sealed interface Outcome<T> {
+        record Decided<T>(T answer) implements Outcome<T> {}
+
+        record AskAgain<T>(CompletableFuture<Void> when) implements Outcome<T> {}
+
+        record WithProducerId<T>() implements Outcome<T> {}
+    }
+
+    // ---- What the log has ----
+
+    /// What was made here is kept as it is: Kafka's records do not say everything.
+    @Override
+    public void replay(long offset, long producerId, short producerEpoch, CoordinatorRecord record) {
+        String id = TransactionRecords.transactionalId(record);
+        Written own = written;
+        Transaction transaction =
+                own != null && own.record.equals(record) ? own.transaction : TransactionRecords.transaction(record);
+        Transaction before = transaction == null ? transactions.remove(id) : transactions.put(id, transaction);
+        memory.onChanged(id, before, transaction);
+    }
+
+    /// Goes on with what another node has begun.
+    @Override
+    public void onLoaded(CoordinatorMetadataImage image) {
+        memory.onLoaded();
+        transactions.forEach((id, transaction) -> {
+            if (transaction.isEnding()) surroundings.ending.accept(id, transaction);
+            else if (transaction.status() == Transaction.Status.ONGOING) watch(id, transaction);
+        });
+        expireLater(surroundings.settings.expiryCheckMs());
+    }
+
+    @Override
+    public void onUnloaded() {
+        memory.onUnloaded();
+        NotCoordinatorException gone = new NotCoordinatorException("another node coordinates this transaction");
+        waiting.values().forEach(all -> all.forEach(each -> each.completeExceptionally(gone)));
+        waiting.clear();
+    }
+
+    // ---- Questions ----
+
+    <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> ask(
+            String id, TransactionRequest<T> question, long freshProducerId) {
+        return switch (question.decide(transactions.get(id), freshProducerId, time.milliseconds())) {
+            case Answer<T>(T answer) -> unchanged(new Outcome.Decided<>(answer));
+            case Change<T>(Transaction next, T answer) -> write(id, next, new Outcome.Decided<>(answer));
+            case EndFirst<T>(Transaction next) -> write(id, next, new Outcome.AskAgain<>(whenEnded(id)));
+            case Wait<T> _ -> unchanged(new Outcome.AskAgain<>(whenEnded(id)));
+            case NeedsProducerId<T> _ -> unchanged(new Outcome.WithProducerId<>());
+        };
+    }
+
+    private static <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> unchanged(Outcome<T> outcome) {
+        return new CoordinatorResult<>(List.of(), outcome);
+    }
+
+    private <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> write(
+            String id, Transaction next, Outcome<T> outcome) {
+        memory.admit(id, transactions.get(id), next);
+        CompletableFuture<Void> committed = new CompletableFuture<>();
+        if (next.status() == Transaction.Status.ONGOING && !isOngoing(transactions.get(id))) {
+            watch(id, next);
+            var _ = committed.thenRun(() -> surroundings.meter.increment(Count.STARTED));
+        }
+        if (next.isEnding()) {
+            var _ = committed.whenComplete((_, failure) -> {
+                if (failure == null) surroundings.ending.accept(id, next);
+                else if (failure instanceof TimeoutException) tellWhenCommitted(id, next);
+            });
+        }
+        return new CoordinatorResult<>(List.of(record(id, next)), outcome, committed, true);
+    }
+
+    private static boolean isOngoing(@Nullable Transaction transaction) {
+        return transaction != null && transaction.status() == Transaction.Status.ONGOING;
+    }
+
+    /// Whoever asked has been told that it takes too long. But it is in the log, and may be committed at any time.
+    private void tellWhenCommitted(String id, Transaction ending) {
+        timer.schedule("end of " + id, LOOK_MS, TimeUnit.MILLISECONDS, true, () -> {
+            if (!ending.equals(transactions.get(id))) return new CoordinatorResult<>(List.of());
+            CompletableFuture<Void> committed = new CompletableFuture<>();
+            var _ = committed.thenRun(() -> surroundings.ending.accept(id, ending));
+            return new CoordinatorResult<>(List.of(), committed, true);
+        });
+    }
+
+    private CoordinatorRecord record(String id, Transaction transaction) {
+        CoordinatorRecord record = TransactionRecords.of(id, transaction, (short) surroundings.version.getAsInt());
+        written = new Written(record, transaction);
+        return record;
+    }
+
+    private CompletableFuture<Void> whenEnded(String id) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        waiting.computeIfAbsent(id, _ -> new ArrayList<>()).add(ended);
+        return ended;
+    }
+
+    /// All partitions of `ending` know. Nothing happens when it is not the present one any more.
+    CoordinatorResult<Void, CoordinatorRecord> complete(String id, Transaction ending) {
+        if (!ending.equals(transactions.get(id))) return new CoordinatorResult<>(List.of(), (Void) null);
+        // They come back as events behind this one.
+        List<CompletableFuture<Void>> waited = waiting.remove(id);
+        if (waited != null) waited.forEach(each -> each.complete(null));
+        CompletableFuture<Void> committed = new CompletableFuture<>();
+        var _ = committed.thenRun(
+                () -> surroundings.meter.increment(ending.commits() ? Count.COMMITTED : Count.ABORTED));
+        return new CoordinatorResult<>(
+                List.of(record(id, ending.ended(time.milliseconds()))), (Void) null, committed, true);
+    }
+
+    @Nullable
+    Transaction committed(String id, long offset) {
+        return transactions.get(id, offset);
+    }
+
+    /// By transactional id.
+    Map<String, Transaction> allCommitted(TransactionFilter filter, long offset) {
+        Map<String, Transaction> all = new HashMap<>();
+        long nowMs = time.milliseconds();
+        for (Map.Entry<String, Transaction> entry : transactions.entrySet(offset)) {
+            if (filter.takes(entry.getKey(), entry.getValue(), nowMs)) all.put(entry.getKey(), entry.getValue());
+        }
+        return all;
+    }
+
+    // ---- Time ----
+
+    /// Nobody ends this watch: when it is over, the transaction may be another one, or the clock may have been set
+    /// back.
+    private void watch(String id, Transaction ongoing) {
+        if (ongoing.timeoutMs() == Transaction.NO_TIMEOUT) return;
+        long restMs = Math.max(1, ongoing.startMs() + ongoing.timeoutMs() - time.milliseconds());
+        timer.schedule("timeout of " + id, restMs, TimeUnit.MILLISECONDS, true, () -> {
+            Transaction now = transactions.get(id);
+            if (now != null && now.isTimedOut(time.milliseconds())) surroundings.timeOut.accept(id, now);
+            else if (now != null && now.status() == Transaction.Status.ONGOING) watch(id, now);
+            return new CoordinatorResult<>(List.of());
+        });
+    }
+
+    private void expireLater(long delayMs) {
+        timer.schedule(EXPIRY, delayMs, TimeUnit.MILLISECONDS, true, this::expire);
+    }
+
+    /// Forgets ids that were idle for too long, some at a time.
+    private CoordinatorResult<Void, CoordinatorRecord> expire() {
+        long oldestMs = time.milliseconds() - surroundings.settings.idExpirationMs();
+        List<CoordinatorRecord> forgotten = new ArrayList<>();
+        for (Map.Entry<String, Transaction> entry : transactions.entrySet()) {
+            Transaction transaction = entry.getValue();
+            boolean idle = !transaction.isEnding() && transaction.status() != Transaction.Status.ONGOING;
+            if (idle && transaction.updatedMs() < oldestMs) forgotten.add(TransactionRecords.tombstone(entry.getKey()));
+            if (forgotten.size() >= EXPIRED_AT_ONCE) break;
+        }
+        expireLater(forgotten.size() >= EXPIRED_AT_ONCE ? NEXT_EXPIRED_MS : surroundings.settings.expiryCheckMs());
+        return new CoordinatorResult<>(forgotten, true); // One batch may not hold them all.
+    }
+}

@@ -1,0 +1,237 @@
+package io.chronik.transactions.coordinator;
+
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
+import io.chronik.coordinators.CoordinatorShards;
+import io.chronik.coordinators.ShardPorts;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.transactions.coordinator.MarkerWriter.End;
+import io.chronik.transactions.coordinator.TransactionMeter.Count;
+import io.chronik.transactions.coordinator.TransactionShard.Outcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ConcurrentTransactionsException;
+import org.apache.kafka.common.errors.NotCoordinatorException;
+import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
+import org.apache.kafka.server.util.timer.TimerTask;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The state machines of one `__transaction_state`, and what they have others do: producer ids, markers, time-outs.
+final class TransactionShards implements CoordinatorShards {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionShards.class);
+
+    /// How long a request waits for the end of a transaction before its producer is told to come again.
+
+    private static final long RETRY_MS = 200;
+
+    private final String topic;
+    private final ShardPorts ports;
+    private final CoordinatorRuntime<TransactionShard, CoordinatorRecord> runtime;
+    private final Services services;
+
+    /// What Kafka's runtime measures of itself.
+    private final Metrics metrics;
+
+    /// The leader epoch of each partition that is led here.
+    private final Map<Integer, Integer> epochs = new ConcurrentHashMap<>();
+
+    /// What the coordinator asks of others. `version` is the transaction version of the cluster.
+    record Services(
+            ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter, MemoryPool memory) {
+        /// Without a memory limit.
+        Services(ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter) {
+            this(ids, markers, version, meter, MemoryPool.unlimited(MemoryKind.TRANSACTIONS));
+        }
+    }
+
+    TransactionShards(ShardPorts ports, TransactionSettings settings, Services services, TransactionRuntime parts) {
+        this.topic = settings.stateTopic().name();
+        this.ports = ports;
+        this.services = services;
+        this.metrics = new Metrics(ports.time());
+        this.runtime = parts.runtime(
+                ports,
+                settings,
+                metrics,
+                new TransactionShard.Context(
+                        settings, services.version, this::end, this::abortTimedOut, services.meter, services.memory));
+    }
+
+    private TopicPartition partitionOf(String id) {
+        return new TopicPartition(topic, Utils.abs(id.hashCode()) % ports.partitionCount());
+    }
+
+    // ---- What the node tells ----
+
+    @Override
+    public void load(int partition, int leaderEpoch) {
+        epochs.put(partition, leaderEpoch);
+        runtime.scheduleLoadOperation(new TopicPartition(topic, partition), leaderEpoch);
+    }
+
+    @Override
+    public void unload(int partition) {
+        epochs.remove(partition);
+        runtime.scheduleUnloadOperation(new TopicPartition(topic, partition), OptionalInt.empty());
+    }
+
+    /// Nothing of the metadata is kept here.
+    @Override
+    public void onImage(ClusterImage image) {}
+
+    @Override
+    public CompletableFuture<Void> whenIdle() {
+        return CompletableFuture.allOf(runtime.scheduleReadAllOperation("idle", (_, _) -> true).stream()
+                .map(read -> read.handle((_, _) -> null))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public void shutdown() {
+        epochs.clear();
+        Utils.closeQuietly(runtime, "transaction coordinator");
+    }
+
+    /// NaN when there is nothing to tell.
+    double measured(String name) {
+        return metrics.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(name))
+                .map(KafkaMetric::metricValue)
+                .mapToDouble(value -> value instanceof Number number ? number.doubleValue() : Double.NaN)
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
+    // ---- Questions ----
+
+    /// Answers when what was decided is committed. Waits no longer than `patienceMs` for the transaction before.
+    <T> CompletableFuture<T> ask(String id, TransactionRequest<T> question, long patienceMs) {
+        return ask(id, question, -1, ports.time().milliseconds() + patienceMs);
+    }
+
+    private <T> CompletableFuture<T> ask(
+            String id, TransactionRequest<T> question, long freshProducerId, long untilMs) {
+        return runtime.scheduleWriteOperation(
+                        question.getClass().getSimpleName(),
+                        partitionOf(id),
+                        shard -> shard.ask(id, question, freshProducerId))
+                .thenCompose(outcome -> switch (outcome) {
+                    case Outcome.Decided<T>(T answer) -> CompletableFuture.completedFuture(answer);
+                    case Outcome.AskAgain<T>(CompletableFuture<Void> when) ->
+                        patiently(when, untilMs).thenCompose(_ -> ask(id, question, freshProducerId, untilMs));
+                    case Outcome.WithProducerId<T> _ ->
+                        services.ids.next().thenCompose(fresh -> ask(id, question, fresh, untilMs));
+                });
+    }
+
+    private CompletableFuture<Void> patiently(CompletableFuture<Void> when, long untilMs) {
+        if (when.isDone()) return when;
+        TimerTask over = task(
+                Math.max(1, untilMs - ports.time().milliseconds()),
+                () -> when.completeExceptionally(
+                        new ConcurrentTransactionsException("the transaction before is still ending")));
+        ports.timer().add(over);
+        return when.whenComplete((_, _) -> over.cancel());
+    }
+
+    private static TimerTask task(long delayMs, Runnable work) {
+        return new TimerTask(delayMs) {
+            @Override
+            public void run() {
+                work.run();
+            }
+        };
+    }
+
+    CompletableFuture<@Nullable Transaction> committed(String id) {
+        return runtime.scheduleReadOperation(
+                "describe", partitionOf(id), (shard, offset) -> shard.committed(id, offset));
+    }
+
+    /// Of all partitions that are led here. Fails while one of them is loaded.
+    CompletableFuture<Map<String, Transaction>> allCommitted(TransactionFilter filter) {
+        List<CompletableFuture<Map<String, Transaction>>> parts =
+                runtime.scheduleReadAllOperation("list", (shard, offset) -> shard.allCommitted(filter, offset));
+        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply(_ -> {
+            Map<String, Transaction> all = new HashMap<>();
+            parts.forEach(part -> all.putAll(part.join()));
+            return all;
+        });
+    }
+
+    // ---- Ending ----
+
+    /// It is decided: has its partitions told, and then writes down that they know.
+    private void end(String id, Transaction ending) {
+        int partition = partitionOf(id).partition();
+        Integer epoch = epochs.get(partition);
+        if (epoch == null) return;
+        End end = new End(
+                ProducerAndEpoch.of(ending),
+                epoch,
+                ending.commits(),
+                ending.version(),
+                ending.partitions(),
+                () -> Objects.equals(epochs.get(partition), epoch));
+        var _ = services.markers.write(end).whenComplete((_, failure) -> {
+            if (failure == null) complete(id, ending, end);
+            else if (end.isWanted().getAsBoolean())
+                again("The end of a transaction was not told", id, failure, () -> end(id, ending));
+        });
+    }
+
+    /// Only for the markers of the present leadership: those of an earlier one say nothing of ours, which could come
+    /// after the next transaction has begun, and end it.
+    private void complete(String id, Transaction ending, End end) {
+        var _ = runtime.scheduleWriteOperation("complete", partitionOf(id), shard -> {
+                    if (!end.isWanted().getAsBoolean())
+                        throw new NotCoordinatorException("another leadership has told the partitions");
+                    return shard.complete(id, ending);
+                })
+                .whenComplete((_, failure) -> {
+                    if (failure == null || !end.isWanted().getAsBoolean()) return;
+                    services.meter.increment(Count.ENDS_WAITING);
+                    again("The end of a transaction was not written down", id, failure, () -> {
+                        services.meter.add(Count.ENDS_WAITING, -1);
+                        complete(id, ending, end);
+                    });
+                });
+    }
+
+    private void abortTimedOut(String id, Transaction outdated) {
+        Abort abort = new Abort(outdated.startMs(), (short) services.version.getAsInt());
+        var _ = ask(id, abort, Transactions.PATIENCE_MS).whenComplete((aborted, failure) -> {
+            if (failure == null && aborted) {
+                services.meter.increment(Count.TIMED_OUT);
+                LOG.atInfo().addKeyValue("transactionalId", id).log("Transaction aborted: its time was over");
+            } else if (failure != null && !isGone(failure)) {
+                again("A transaction that is too old was not aborted", id, failure, () -> abortTimedOut(id, outdated));
+            }
+        });
+    }
+
+    private static boolean isGone(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof NotCoordinatorException;
+    }
+
+    private void again(String what, String id, Throwable failure, Runnable work) {
+        LOG.atDebug().addKeyValue("transactionalId", id).setCause(failure).log("{}; it is tried again", what);
+        ports.timer().add(task(RETRY_MS, work));
+    }
+}

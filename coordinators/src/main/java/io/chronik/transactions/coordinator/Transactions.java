@@ -1,0 +1,187 @@
+package io.chronik.transactions.coordinator;
+
+import io.chronik.base.MemoryPool;
+import io.chronik.coordinators.Coordinator;
+import io.chronik.coordinators.CoordinatorLog;
+import io.chronik.coordinators.CoordinatorThreads;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/// The transactions that this node coordinates: those of the transactional ids whose partition of
+/// `__transaction_state` it leads. Requests may come on any thread; none blocks.
+///
+/// A change is answered when it is committed. What must wait for the end of the transaction before it waits here
+/// for some seconds, so that producers need not ask again and again. Refusals are the `ApiException` of the error
+/// that the producer is to be told.
+public final class Transactions {
+    /// How long a producer's request waits for the end of the transaction before.
+    public static final long PATIENCE_MS = 5_000;
+
+    private final TransactionSettings settings;
+    private final IntSupplier version;
+    private final Coordinator<TransactionShards> coordinator;
+
+    /// `log` serves `__transaction_state`; `version` tells the transaction version of the cluster. `memory`
+    /// counts and limits what the transactional ids take. Starts nothing.
+    public Transactions(
+            TransactionSettings settings,
+            CoordinatorLog log,
+            ProducerIds ids,
+            MarkerWriter markers,
+            IntSupplier version,
+            TransactionMeter meter,
+            MemoryPool memory) {
+        this(
+                settings,
+                log,
+                new TransactionShards.Services(ids, markers, version, meter, memory),
+                CoordinatorThreads.of("transaction"),
+                TransactionRuntime::threads);
+    }
+
+    Transactions(
+            TransactionSettings settings,
+            CoordinatorLog log,
+            TransactionShards.Services services,
+            CoordinatorThreads threads,
+            Function<org.apache.kafka.common.utils.Time, TransactionRuntime> parts) {
+        this.settings = settings;
+        this.version = services.version();
+        this.coordinator = new Coordinator<>(
+                settings.stateTopic(),
+                log,
+                threads,
+                ports -> new TransactionShards(ports, settings, services, parts.apply(ports.time())));
+    }
+
+    /// What the node tells of elections and images, and closes.
+    public Coordinator<?> coordinator() {
+        return coordinator;
+    }
+
+    /// How a producer wants its transactions. `twoPhase`: they have no time-out, and nobody but itself ends them;
+    /// `keepsPrepared`: the one that is open stays (KIP-939).
+    public record Terms(int timeoutMs, boolean twoPhase, boolean keepsPrepared) {}
+
+    /// A producer begins. `expected` is what it had, when it goes on after an error.
+    public CompletableFuture<ProducerAndEpoch> init(String id, Terms terms, @Nullable ProducerAndEpoch expected) {
+        if (terms.twoPhase && !settings.twoPhaseCommit()) {
+            return refused(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        }
+        if (terms.keepsPrepared) return refused(Errors.UNSUPPORTED_VERSION);
+        boolean valid = terms.twoPhase || (terms.timeoutMs > 0 && terms.timeoutMs <= settings.maxTimeoutMs());
+        if (!valid) return refused(Errors.INVALID_TRANSACTION_TIMEOUT);
+        int timeoutMs = terms.twoPhase ? Transaction.NO_TIMEOUT : terms.timeoutMs;
+        return ask(id, new InitProducer(timeoutMs, expected, (short) version.getAsInt()));
+    }
+
+    /// The transaction gets `partitions`, and begins with that. `clientVersion` is the transaction version that the
+    /// producer goes by.
+    public CompletableFuture<Void> add(
+            String id, ProducerAndEpoch producer, Set<TopicPartition> partitions, short clientVersion) {
+        return add(id, producer, partitions, clientVersion, PATIENCE_MS);
+    }
+
+    /// Waits no longer than `patienceMs` for the transaction before.
+    public CompletableFuture<Void> add(
+            String id,
+            ProducerAndEpoch producer,
+            Set<TopicPartition> partitions,
+            short clientVersion,
+            long patienceMs) {
+        return ask(id, new AddPartitions(producer, partitions, clientVersion), patienceMs)
+                .thenAccept(_ -> {});
+    }
+
+    /// Whether each of `partitions` is part of the open transaction: NONE, or why not.
+    public CompletableFuture<Map<TopicPartition, Errors>> verify(
+            String id, ProducerAndEpoch producer, Set<TopicPartition> partitions) {
+        if (id.isEmpty()) return refused(Errors.INVALID_REQUEST);
+        return call(shards -> shards.committed(id).thenApply(known -> {
+            if (known == null) throw Errors.INVALID_PRODUCER_ID_MAPPING.exception();
+            AddPartitions.check(known, producer);
+            if (known.isEnding()) throw Errors.CONCURRENT_TRANSACTIONS.exception();
+            Map<TopicPartition, Errors> errors = new HashMap<>();
+            for (TopicPartition partition : partitions) {
+                boolean isIn = known.partitions().contains(partition);
+                errors.put(partition, isIn ? Errors.NONE : Errors.TRANSACTION_ABORTABLE);
+            }
+            return errors;
+        }));
+    }
+
+    /// The answer is what the producer has to say from then on.
+    public CompletableFuture<ProducerAndEpoch> end(
+            String id, ProducerAndEpoch producer, boolean commit, short clientVersion) {
+        return ask(id, new EndTransaction(producer, commit, clientVersion));
+    }
+
+    /// Empty when the id is not known.
+    public CompletableFuture<Optional<Transaction>> describe(String id) {
+        return call(shards -> shards.committed(id).thenApply(Optional::ofNullable));
+    }
+
+    /// By transactional id. Fails while a part of them is loaded.
+    public CompletableFuture<Map<String, Transaction>> all(TransactionFilter filter) {
+        return call(shards -> shards.allCommitted(filter));
+    }
+
+    /// How many are open here, or not ended everywhere. Fails while a part of them is loaded.
+    public CompletableFuture<Integer> openCount() {
+        try {
+            return coordinator.shards().allCommitted(TransactionFilter.OPEN).thenApply(Map::size);
+        } catch (CoordinatorNotAvailableException e) { // Before the topic exists there is none.
+            return CompletableFuture.completedFuture(0);
+        }
+    }
+
+    /// What Kafka's coordinator runtime measures under this name, such as `partition-load-time-max`; NaN when there is
+    /// nothing to tell.
+    public double measured(String name) {
+        try {
+            return coordinator.shards().measured(name);
+        } catch (CoordinatorNotAvailableException e) { // Before the topic exists.
+            return Double.NaN;
+        }
+    }
+
+    private <T> CompletableFuture<T> ask(String id, TransactionRequest<T> question) {
+        return ask(id, question, PATIENCE_MS);
+    }
+
+    private <T> CompletableFuture<T> ask(String id, TransactionRequest<T> question, long patienceMs) {
+        return id.isEmpty() ? refused(Errors.INVALID_REQUEST) : call(shards -> shards.ask(id, question, patienceMs));
+    }
+
+    private static <T> CompletableFuture<T> refused(Errors error) {
+        return CompletableFuture.failedFuture(error.exception());
+    }
+
+    private <T> CompletableFuture<T> call(Function<TransactionShards, CompletableFuture<T>> request) {
+        try {
+            return request.apply(coordinator.shards())
+                    .exceptionallyCompose(failure -> CompletableFuture.failedFuture(ofCoordinator(failure)));
+        } catch (RuntimeException e) { // COORDINATOR_NOT_AVAILABLE before the topic exists.
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /// Producers know nothing of the log behind the coordinator: they come again, or look for it again.
+    private static Throwable ofCoordinator(Throwable failure) {
+        return switch (Errors.forException(failure)) {
+            case NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, REQUEST_TIMED_OUT, UNKNOWN_TOPIC_OR_PARTITION ->
+                Errors.COORDINATOR_NOT_AVAILABLE.exception();
+            case NOT_LEADER_OR_FOLLOWER, KAFKA_STORAGE_ERROR -> Errors.NOT_COORDINATOR.exception();
+            default -> failure;
+        };
+    }
+}

@@ -1,0 +1,32 @@
+package io.chronik.transactions.coordinator;
+
+import io.chronik.base.Lane;
+import io.chronik.coordinators.CoordinatorLog;
+import io.chronik.coordinators.LaneEvents;
+import io.chronik.coordinators.LaneExecutor;
+import io.chronik.coordinators.LaneThreads;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/// [Transactions] without a thread: everything that has one in production runs on lanes, and time is the lanes'.
+public final class LaneTransactions {
+    private LaneTransactions() {}
+
+    /// `lanes` makes a lane; all of them, and `loads`, have one clock. An append to `log` may not wait for one of
+    /// these.
+    public static Transactions on(
+            TransactionSettings settings,
+            CoordinatorLog log,
+            ProducerIds ids,
+            MarkerWriter markers,
+            IntSupplier version,
+            Supplier<Lane> lanes,
+            Lane loads) {
+        return new Transactions(
+                settings,
+                log,
+                new TransactionShards.Services(ids, markers, version, TransactionMeter.NONE),
+                LaneThreads.of(lanes, loads),
+                _ -> new TransactionRuntime(_ -> new LaneEvents(lanes), new LaneExecutor(lanes.get())));
+    }
+}

@@ -1,0 +1,108 @@
+package io.chronik.groups.api;
+
+import io.chronik.groups.coordinator.Groups;
+import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.net.ClientRequest;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
+import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsResponseData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ConsumerGroupDescribeRequest;
+import org.apache.kafka.common.requests.ConsumerGroupDescribeResponse;
+import org.apache.kafka.common.requests.DeleteGroupsRequest;
+import org.apache.kafka.common.requests.DeleteGroupsResponse;
+import org.apache.kafka.common.requests.DescribeGroupsRequest;
+import org.apache.kafka.common.requests.DescribeGroupsResponse;
+import org.apache.kafka.common.requests.ListGroupsRequest;
+import org.apache.kafka.common.requests.ListGroupsResponse;
+
+/// What administrators and UIs ask about groups: ListGroups, DescribeGroups, ConsumerGroupDescribe, DeleteGroups.
+/// Results come in the order in which the groups were asked for.
+record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
+    /// Without an authorizer everyone may do everything that exists for a group (KIP-430).
+    private static final int ALL_OPERATIONS = 1 << AclOperation.READ.code()
+            | 1 << AclOperation.DESCRIBE.code()
+            | 1 << AclOperation.DELETE.code()
+            | 1 << AclOperation.DESCRIBE_CONFIGS.code()
+            | 1 << AclOperation.ALTER_CONFIGS.code();
+
+    /// Looking for groups in a cluster that never had one creates nothing.
+    void list(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request);
+        ListGroupsRequest body = (ListGroupsRequest) request.body();
+        call.replyWith(() -> offsetsTopic.image().isEmpty()
+                ? CompletableFuture.completedFuture(new ListGroupsResponse(new ListGroupsResponseData()))
+                : offsetsTopic
+                        .ready()
+                        .thenCompose(_ -> groups.listGroups(call.context(), body.data()))
+                        .thenApply(ListGroupsResponse::new));
+    }
+
+    void describe(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request);
+        DescribeGroupsRequestData asked = ((DescribeGroupsRequest) request.body()).data();
+        call.replyWith(
+                offsetsTopic,
+                () -> groups.describeGroups(call.context(), asked.groups()).thenApply(described -> {
+                    if (asked.includeAuthorizedOperations()) {
+                        described.stream()
+                                .filter(group -> isFine(group.errorCode()))
+                                .forEach(group -> group.setAuthorizedOperations(ALL_OPERATIONS));
+                    }
+                    return new DescribeGroupsResponse(new DescribeGroupsResponseData()
+                            .setGroups(inOrder(asked.groups(), described, group -> group.groupId())));
+                }));
+    }
+
+    void consumerGroupDescribe(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request);
+        ConsumerGroupDescribeRequestData asked = ((ConsumerGroupDescribeRequest) request.body()).data();
+        call.replyWith(
+                offsetsTopic,
+                () -> groups.consumerGroupDescribe(call.context(), asked.groupIds())
+                        .thenApply(described -> {
+                            if (asked.includeAuthorizedOperations()) {
+                                described.stream()
+                                        .filter(group -> isFine(group.errorCode()))
+                                        .forEach(group -> group.setAuthorizedOperations(ALL_OPERATIONS));
+                            }
+                            return new ConsumerGroupDescribeResponse(new ConsumerGroupDescribeResponseData()
+                                    .setGroups(inOrder(asked.groupIds(), described, group -> group.groupId())));
+                        }));
+    }
+
+    void delete(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request);
+        DeleteGroupsRequest body = (DeleteGroupsRequest) request.body();
+        List<String> groupIds = List.copyOf(new LinkedHashSet<>(body.data().groupsNames()));
+        call.replyWith(
+                offsetsTopic,
+                () -> groups.deleteGroups(call.context(), groupIds)
+                        .thenApply(results ->
+                                new DeleteGroupsResponse(new DeleteGroupsResponseData().setResults(results))));
+    }
+
+    private static boolean isFine(short errorCode) {
+        return errorCode == Errors.NONE.code();
+    }
+
+    private static <T> List<T> inOrder(List<String> groupIds, List<T> groups, Function<T, String> groupIdOf) {
+        Map<String, Integer> positions = new HashMap<>();
+        for (String groupId : groupIds) positions.putIfAbsent(groupId, positions.size());
+        return groups.stream()
+                .sorted(Comparator.comparingInt(group -> positions.getOrDefault(groupIdOf.apply(group), 0)))
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package io.chronik.groups.api;
+
+import io.chronik.groups.coordinator.Groups;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.net.ClientRequest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
+import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopicCollection;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.OffsetDeleteRequest;
+import org.apache.kafka.common.requests.OffsetDeleteResponse;
+
+/// OffsetDelete: forgets committed offsets of partitions that exist and that no member is subscribed to. The group is
+/// asked in any case: its error (no such group, or one with members of another kind) stands before those of partitions.
+record OffsetDeleteHandler(CoordinatorTopic offsetsTopic, Groups groups, MetadataService metadata)
+        implements ApiHandler {
+    @Override
+    public void handle(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request);
+        call.replyWith(() -> delete(call, ((OffsetDeleteRequest) request.body()).data()));
+    }
+
+    private CompletableFuture<OffsetDeleteResponse> delete(CoordinatorRequest call, OffsetDeleteRequestData data) {
+        OffsetDeleteResponse.Builder answer = new OffsetDeleteResponse.Builder();
+        OffsetDeleteRequestTopicCollection existing = new OffsetDeleteRequestTopicCollection();
+        ClusterImage image = metadata.image();
+        for (OffsetDeleteRequestTopic topic : data.topics()) {
+            Optional<TopicImage> known = image.topic(topic.name());
+            if (known.isEmpty()) {
+                answer.addPartitions(
+                        topic.name(),
+                        topic.partitions(),
+                        OffsetDeleteRequestPartition::partitionIndex,
+                        Errors.UNKNOWN_TOPIC_OR_PARTITION);
+                continue;
+            }
+            OffsetDeleteRequestTopic valid =
+                    validPart(topic, known.get().partitions().size(), answer);
+            if (!valid.partitions().isEmpty()) existing.add(valid);
+        }
+        OffsetDeleteRequestData forGroup =
+                new OffsetDeleteRequestData().setGroupId(data.groupId()).setTopics(existing);
+        return offsetsTopic
+                .ready()
+                .thenCompose(_ -> groups.deleteOffsets(call.context(), forGroup))
+                .thenApply(deleted -> answer.merge(deleted).build());
+    }
+
+    private static OffsetDeleteRequestTopic validPart(
+            OffsetDeleteRequestTopic topic, int partitionCount, OffsetDeleteResponse.Builder answer) {
+        OffsetDeleteRequestTopic valid = new OffsetDeleteRequestTopic().setName(topic.name());
+        for (OffsetDeleteRequestPartition partition : topic.partitions()) {
+            int index = partition.partitionIndex();
+            if (index >= 0 && index < partitionCount) valid.partitions().add(partition);
+            else answer.addPartition(topic.name(), index, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        }
+        return valid;
+    }
+}

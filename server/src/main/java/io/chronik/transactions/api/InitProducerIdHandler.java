@@ -1,0 +1,35 @@
+package io.chronik.transactions.api;
+
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.transactions.coordinator.ProducerAndEpoch;
+import io.chronik.transactions.coordinator.ProducerIds;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.InitProducerIdRequest;
+import org.apache.kafka.common.requests.InitProducerIdResponse;
+
+/// InitProducerId: a producer without a transactional id gets an id from any node, one with it from its coordinator.
+///
+/// @param ofTransactions takes requests with a transactional id
+public record InitProducerIdHandler(ProducerIds ids, ApiHandler ofTransactions) implements ApiHandler {
+    @Override
+    public void handle(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request);
+        InitProducerIdRequestData data = ((InitProducerIdRequest) request.body()).data();
+        boolean hasId = data.producerId() != RecordBatch.NO_PRODUCER_ID;
+        boolean hasEpoch = data.producerEpoch() != RecordBatch.NO_PRODUCER_EPOCH;
+        if (hasId != hasEpoch || "".equals(data.transactionalId())) call.reply(Errors.INVALID_REQUEST);
+        else if (data.transactionalId() != null) ofTransactions.handle(request);
+        else call.replyWith(() -> ids.next().thenApply(id -> response(new ProducerAndEpoch(id, (short) 0))));
+    }
+
+    static InitProducerIdResponse response(ProducerAndEpoch producer) {
+        return new InitProducerIdResponse(new InitProducerIdResponseData()
+                .setProducerId(producer.producerId())
+                .setProducerEpoch(producer.epoch()));
+    }
+}

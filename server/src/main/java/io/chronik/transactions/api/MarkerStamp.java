@@ -1,0 +1,60 @@
+package io.chronik.transactions.api;
+
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/// By what a leader knows a marker that its sender has given up and sent anew (ADR 0056): a tagged field of
+/// WriteTxnMarkers.
+///
+///     sender 8 | given up 8 | leader epoch 4, for each partition in the order of the request
+///
+/// @param sender a random number of the process
+/// @param givenUp how many requests it had given up when it sent this one
+/// @param leaderEpochs those that it is meant for
+record MarkerStamp(long sender, long givenUp, Map<TopicPartition, Integer> leaderEpochs) {
+    /// Far above the tags that Kafka gives to fields.
+    private static final int TAG = 30_027;
+
+    void putOn(WriteTxnMarkersRequestData request) {
+        List<TopicPartition> partitions = partitionsOf(request);
+        ByteBuffer field =
+                ByteBuffer.allocate(sizeFor(partitions)).putLong(sender).putLong(givenUp);
+        for (TopicPartition partition : partitions) field.putInt(leaderEpochs.getOrDefault(partition, -1));
+        request.unknownTaggedFields().add(new RawTaggedField(TAG, field.array()));
+    }
+
+    /// An administrator's request has none.
+    static Optional<MarkerStamp> of(WriteTxnMarkersRequestData request) {
+        for (RawTaggedField tag : request.unknownTaggedFields()) {
+            if (tag.tag() == TAG) return parse(ByteBuffer.wrap(tag.data()), partitionsOf(request));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<MarkerStamp> parse(ByteBuffer field, List<TopicPartition> partitions) {
+        if (field.remaining() != sizeFor(partitions)) return Optional.empty();
+        long sender = field.getLong();
+        long givenUp = field.getLong();
+        Map<TopicPartition, Integer> epochs = new HashMap<>();
+        for (TopicPartition partition : partitions) epochs.put(partition, field.getInt());
+        return Optional.of(new MarkerStamp(sender, givenUp, epochs));
+    }
+
+    private static int sizeFor(List<TopicPartition> partitions) {
+        return 2 * Long.BYTES + partitions.size() * Integer.BYTES;
+    }
+
+    private static List<TopicPartition> partitionsOf(WriteTxnMarkersRequestData request) {
+        return request.markers().stream()
+                .flatMap(marker -> marker.topics().stream())
+                .flatMap(topic ->
+                        topic.partitionIndexes().stream().map(index -> new TopicPartition(topic.name(), index)))
+                .toList();
+    }
+}

@@ -1,0 +1,100 @@
+package io.chronik.transactions.api;
+
+import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.coordinator.CoordinatorTopics;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.transactions.coordinator.ProducerAndEpoch;
+import io.chronik.transactions.coordinator.Transaction;
+import io.chronik.transactions.coordinator.Transactions;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
+import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.requests.AddOffsetsToTxnRequest;
+import org.apache.kafka.common.requests.AddOffsetsToTxnResponse;
+import org.apache.kafka.common.requests.EndTxnRequest;
+import org.apache.kafka.common.requests.EndTxnResponse;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+import org.apache.kafka.common.requests.InitProducerIdRequest;
+
+/// What producers ask of their coordinator: InitProducerId, AddOffsetsToTxn and EndTxn.
+final class ProducerHandlers {
+    /// Producers that speak these and later versions know PRODUCER_FENCED.
+    private static final short INIT_WITH_FENCED = 4;
+
+    private static final short ADD_OFFSETS_WITH_FENCED = 2;
+    private static final short END_WITH_FENCED = 2;
+
+    private final CoordinatorTopic topic;
+    private final CoordinatorTopic groupsTopic;
+    private final Transactions transactions;
+
+    ProducerHandlers(CoordinatorTopics topics, Transactions transactions) {
+        this.topic = topics.of(CoordinatorType.TRANSACTION);
+        this.groupsTopic = topics.of(CoordinatorType.GROUP);
+        this.transactions = transactions;
+    }
+
+    /// `request` has a transactional id.
+    void init(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request, INIT_WITH_FENCED);
+        InitProducerIdRequest body = (InitProducerIdRequest) request.body();
+        InitProducerIdRequestData data = body.data();
+        Transactions.Terms terms =
+                new Transactions.Terms(data.transactionTimeoutMs(), body.enable2Pc(), body.keepPreparedTxn());
+        ProducerAndEpoch expected = data.producerId() == RecordBatch.NO_PRODUCER_ID
+                ? null
+                : new ProducerAndEpoch(data.producerId(), data.producerEpoch());
+        call.replyWith(
+                topic,
+                () -> transactions
+                        .init(data.transactionalId(), terms, expected)
+                        .thenApply(InitProducerIdHandler::response));
+    }
+
+    /// A group's offsets become part of a transaction: what is written then is the group's partition of
+    /// `__consumer_offsets`.
+    void addOffsets(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request, ADD_OFFSETS_WITH_FENCED);
+        AddOffsetsToTxnRequestData data = ((AddOffsetsToTxnRequest) request.body()).data();
+        call.replyWith(
+                topic,
+                () -> groupsTopic
+                        .ready()
+                        .thenCompose(_ -> transactions.add(
+                                data.transactionalId(),
+                                new ProducerAndEpoch(data.producerId(), data.producerEpoch()),
+                                Set.of(offsetsOf(data.groupId())),
+                                Transaction.CLASSIC))
+                        .thenApply(_ -> new AddOffsetsToTxnResponse(new AddOffsetsToTxnResponseData())));
+    }
+
+    private TopicPartition offsetsOf(String groupId) {
+        return groupsTopic.partitionOf(groupId);
+    }
+
+    void end(ClientRequest request) {
+        CoordinatorRequest call = new CoordinatorRequest(request, END_WITH_FENCED);
+        EndTxnRequestData data = ((EndTxnRequest) request.body()).data();
+        boolean raises = call.version() > EndTxnRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
+        call.replyWith(
+                topic,
+                () -> transactions
+                        .end(
+                                data.transactionalId(),
+                                new ProducerAndEpoch(data.producerId(), data.producerEpoch()),
+                                data.committed(),
+                                raises ? Transaction.RAISING_EPOCHS : Transaction.CLASSIC)
+                        .thenApply(next -> new EndTxnResponse(
+                                raises
+                                        ? new EndTxnResponseData()
+                                                .setProducerId(next.producerId())
+                                                .setProducerEpoch(next.epoch())
+                                        : new EndTxnResponseData())));
+    }
+}

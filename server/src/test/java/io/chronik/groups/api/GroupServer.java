@@ -1,0 +1,98 @@
+package io.chronik.groups.api;
+
+import io.chronik.coordinators.InMemoryCoordinatorLog;
+import io.chronik.groups.coordinator.GroupSettings;
+import io.chronik.groups.coordinator.Groups;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.server.api.AdvertisedAddress.Endpoint;
+import io.chronik.server.controller.InMemoryMetadata;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.lane.Strands;
+import io.chronik.server.net.RecordedConnection;
+import io.chronik.server.net.RecordedRequest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/// The group APIs of a node of one, asked with requests and answered with responses that have both been through
+/// bytes, so that what a version cannot say does not get through.
+final class GroupServer implements AutoCloseable {
+    final InMemoryCoordinatorLog log;
+    final InMemoryMetadata metadata = new InMemoryMetadata();
+    final Coordinators coordinators;
+    private final Groups groups;
+    private final Strands strands = new Strands((lane, failure) -> {
+        throw new AssertionError(lane, failure);
+    });
+
+    GroupServer() {
+        this(new InMemoryCoordinatorLog(), Map.of());
+    }
+
+    GroupServer(InMemoryCoordinatorLog log, Map<String, String> properties) {
+        this.log = log;
+        Map<String, String> settings =
+                new HashMap<>(Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
+        settings.putAll(properties);
+        groups = new Groups(InMemoryMetadata.NODE_ID, GroupSettings.of(settings), log);
+        coordinators = new Coordinators(
+                InMemoryMetadata.NODE_ID,
+                List.of(new GroupApis(groups, metadata)),
+                metadata,
+                (nodeId, connection) ->
+                        Optional.of(new Endpoint(connection.local().getAddress().getHostAddress(), 9000 + nodeId)),
+                strands.lane("groups"));
+        metadata.addListener(delta -> elect(delta.before(), delta.after()));
+    }
+
+    private void elect(ClusterImage before, ClusterImage after) {
+        Optional<TopicImage> offsets = after.topic(Topic.GROUP_METADATA_TOPIC_NAME);
+        before.topic(Topic.GROUP_METADATA_TOPIC_NAME)
+                .filter(topic -> after.topic(topic.id()).isEmpty())
+                .ifPresent(this::resign);
+        if (offsets.isEmpty() || before.topic(offsets.get().id()).isPresent()) return;
+        for (int partition = 0; partition < offsets.get().partitions().size(); partition++) {
+            log.lead(new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition), 0);
+            groups.coordinator().onElection(offsets.get().id(), partition, 0);
+        }
+    }
+
+    private void resign(TopicImage deleted) {
+        for (int partition = 0; partition < deleted.partitions().size(); partition++) {
+            log.delete(new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition));
+            groups.coordinator().onResignation(partition, OptionalInt.empty());
+        }
+    }
+
+    CompletableFuture<AbstractResponse> send(ApiKeys api, int version, ApiMessage data) {
+        RecordedRequest request =
+                new RecordedRequest(RecordedRequest.received(api, version, data), new RecordedConnection());
+        Objects.requireNonNull(coordinators.handlers().get(api)).handle(request);
+        return request.sent();
+    }
+
+    <T> T ask(ApiKeys api, int version, ApiMessage data, Class<T> type) {
+        return type.cast(await(send(api, version, data)).data());
+    }
+
+    static AbstractResponse await(CompletableFuture<AbstractResponse> answer) {
+        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+    }
+
+    @Override
+    public void close() {
+        coordinators.close();
+        strands.close();
+    }
+}
