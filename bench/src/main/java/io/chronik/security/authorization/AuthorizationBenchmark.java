@@ -1,5 +1,10 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.TopicLookup;
+import io.chronik.server.authorization.core.CoreAuthorization;
+import io.chronik.server.net.ClientConnection.CloseEvent;
+import org.apache.kafka.server.util.timer.Timer;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -61,16 +66,16 @@ public class AuthorizationBenchmark {
     @Param({"-1", "1000"})
     public int rules;
 
-    private RequestAuthorizer rights = rights(-1);
+    private RequestAuthorizer authorizer = authorizer(-1);
     private final ClientRequest request = new Produce();
     private long handled;
 
     @Setup
     public void setUp() {
-        rights = rights(rules);
+        authorizer = authorizer(rules);
     }
 
-    private static RequestAuthorizer rights(int count) {
+    private static RequestAuthorizer authorizer(int count) {
         Map<String, String> settings = count < 0
                 ? Map.of()
                 : Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
@@ -82,15 +87,17 @@ public class AuthorizationBenchmark {
         ImageDelta.Builder delta = new ImageDelta.Builder(ClusterImage.EMPTY);
         Command added = new SecurityCommand.AddAcls(acls);
         delta.apply(added);
-        RequestAuthorizer rights = new RequestAuthorizer(
-                new NodeSettings(new KafkaConfigCatalog(), settings), () -> ClusterImage.EMPTY, true, new NoTimers());
-        rights.onImage(delta.at(1));
-        return rights;
+        AuthorizationTable table = new AuthorizationTable();
+CoreAuthorization.all().forEach(table::add);
+RequestAuthorizer authorizer = new RequestAuthorizer(
+                new NodeSettings(new KafkaConfigCatalog(), settings), table, new TopicLookup(() -> ClusterImage.EMPTY, true), new NoTimers());
+        authorizer.onImage(delta.at(1));
+        return authorizer;
     }
 
     @Benchmark
     public long pass() {
-        rights.pass(request, _ -> handled++);
+        authorizer.pass(request, _ -> handled++);
         return handled;
     }
 

@@ -33,16 +33,16 @@ public final class AclAuthorizer {
 
     /// Applies the difference to the previous policy. A concurrent query can see a partial update. New ACLs are
     /// added before old ones are removed, so replacing one DENY by another never leaves a gap.
-    public void update(AclPolicy rules) {
+    public void update(AclPolicy policy) {
         authorizer.configure(Map.of(
                 StandardAuthorizer.SUPER_USERS_CONFIG,
-                String.join(";", rules.superUsers()),
+                String.join(";", policy.superUsers()),
                 StandardAuthorizer.ALLOW_EVERYONE_IF_NO_ACL_IS_FOUND_CONFIG,
-                Boolean.toString(rules.allowIfNoAcl())));
+                Boolean.toString(policy.allowIfNoAcl())));
         Set<AclBinding> gone = new HashSet<>(known.keySet());
-        if (known.isEmpty()) load(rules.acls());
+        if (known.isEmpty()) load(policy.acls());
         else
-            for (AclBinding acl : rules.acls())
+            for (AclBinding acl : policy.acls())
                 if (!gone.remove(acl)) authorizer.addAcl(idOf(acl), StandardAcl.fromAclBinding(acl));
         for (AclBinding acl : gone) {
             Uuid id = known.remove(acl);

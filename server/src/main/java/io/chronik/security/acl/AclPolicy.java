@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param allowIfNoAcl the decision for a resource that no ACL matches (`allow.everyone.if.no.acl.found`)
 public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boolean allowIfNoAcl) {
     private static final String ANY = "*";
-    private static final String ANYBODY = KafkaPrincipal.USER_TYPE + ":" + ANY;
+    private static final String ANY_USER = KafkaPrincipal.USER_TYPE + ":" + ANY;
     /// Part of no topic's name, so that only wildcards and prefixes match it.
     private static final String UNNAMED = "\0";
 
@@ -56,16 +56,16 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
         String who = principal.getPrincipalType() + ":" + principal.getName();
         if (superUsers.contains(who)) return new Verdict(true, "super.users");
         @Nullable AclBinding allowing = null;
-        boolean isAboutIt = false;
+        boolean anyAclMatches = false;
         for (AclBinding acl : acls) {
             if (!matches(acl.pattern(), type, name)) continue;
-            isAboutIt = true;
+            anyAclMatches = true;
             if (!appliesTo(acl.entry(), who, host, operation)) continue;
             if (acl.entry().permissionType() == AclPermissionType.DENY) return new Verdict(false, text(acl));
             allowing = acl;
         }
         if (allowing != null) return new Verdict(true, text(allowing));
-        if (isAboutIt) return new Verdict(false, "no ACL allows it");
+        if (anyAclMatches) return new Verdict(false, "no ACL allows it");
         return allowIfNoAcl
                 ? new Verdict(true, "allow.everyone.if.no.acl.found")
                 : new Verdict(false, "no ACL matches the resource");
@@ -91,7 +91,7 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
     }
 
     private static boolean appliesTo(AccessControlEntry entry, String who, String host, AclOperation operation) {
-        return (entry.principal().equals(who) || entry.principal().equals(ANYBODY))
+        return (entry.principal().equals(who) || entry.principal().equals(ANY_USER))
                 && covers(entry, operation)
                 && AclHost.matches(entry.host(), host);
     }
@@ -102,7 +102,7 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
                 .filter(acl -> matches(acl.pattern(), type, name))
                 .map(AclBinding::entry)
                 .filter(entry ->
-                        entry.principal().equals(principal) || entry.principal().equals(ANYBODY))
+                        entry.principal().equals(principal) || entry.principal().equals(ANY_USER))
                 .anyMatch(entry -> !entry.host().equals(AclHost.ANY));
     }
 

@@ -30,16 +30,16 @@ public record AuthorizationState(String mode, boolean enabled, boolean exemptsAn
     /// `settings` are the effective ones of a node.
     public static AuthorizationState of(Map<String, String> settings, Collection<AclBinding> acls, boolean hasUsers) {
         String mode = SecurityMode.of(settings);
-        boolean named = !settings.getOrDefault(AUTHORIZER, "").isBlank();
-        AclPolicy rules = new AclPolicy(
+        boolean hasAuthorizer = !settings.getOrDefault(AUTHORIZER, "").isBlank();
+        AclPolicy policy = new AclPolicy(
                 acls,
                 AclPolicy.principals(settings.getOrDefault(SUPER_USERS, "")),
                 Boolean.parseBoolean(settings.getOrDefault(ALLOW_EVERYONE, "").strip()));
         return new AuthorizationState(
                 mode,
-                named || rules.enablesAuthorization(mode, hasUsers),
-                !named && mode.equals(SecurityMode.OPTIONAL),
-                rules);
+                hasAuthorizer || policy.enablesAuthorization(mode, hasUsers),
+                !hasAuthorizer && mode.equals(SecurityMode.OPTIONAL),
+                policy);
     }
 
     /// A cluster-wide setting overrides the one in this node's file.
@@ -53,25 +53,25 @@ public record AuthorizationState(String mode, boolean enabled, boolean exemptsAn
     }
 
     /// Whether such a client is exempt from the ACLs.
-    public boolean isExempt(KafkaPrincipal who, SecurityProtocol protocol) {
-        return exemptsAnonymous && protocol == SecurityProtocol.PLAINTEXT && who.equals(KafkaPrincipal.ANONYMOUS);
+    public boolean isExempt(KafkaPrincipal principal, SecurityProtocol protocol) {
+        return exemptsAnonymous && protocol == SecurityProtocol.PLAINTEXT && principal.equals(KafkaPrincipal.ANONYMOUS);
     }
 
     /// Decides about `permission` on the resource `name` for a client at the address `host`, and gives the reason.
     public AclPolicy.Verdict explain(
-            KafkaPrincipal who, SecurityProtocol protocol, String host, Permission right, String name) {
+            KafkaPrincipal principal, SecurityProtocol protocol, String host, Permission permission, String name) {
         if (!enabled) return new AclPolicy.Verdict(true, "authorization is not enabled: chronik.security is " + mode);
-        if (isExempt(who, protocol))
+        if (isExempt(principal, protocol))
             return new AclPolicy.Verdict(true, "chronik.security is optional: ACLs do not apply to plaintext clients");
-        AclOperation wider = right.orOnCluster();
+        AclOperation wider = permission.orOnCluster();
         if (wider != null) {
-            AclPolicy.Verdict onCluster = policy.decide(who, host, wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+            AclPolicy.Verdict onCluster = policy.decide(principal, host, wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
             if (onCluster.allowed()) return onCluster;
         }
-        AclPolicy.Verdict verdict = policy.decide(who, host, right.operation(), right.type(), name);
-        if (verdict.allowed() || right.operation() != AclOperation.IDEMPOTENT_WRITE) return verdict;
+        AclPolicy.Verdict verdict = policy.decide(principal, host, permission.operation(), permission.type(), name);
+        if (verdict.allowed() || permission.operation() != AclOperation.IDEMPOTENT_WRITE) return verdict;
         // WRITE on any topic implies it (KIP-679), and is what most producers rely on.
-        AclPolicy.Verdict write = policy.decideAny(who, host, AclOperation.WRITE, ResourceType.TOPIC);
+        AclPolicy.Verdict write = policy.decideAny(principal, host, AclOperation.WRITE, ResourceType.TOPIC);
         return write.allowed()
                 ? write
                 : new AclPolicy.Verdict(false, verdict.rule() + ", and no topic may be written: " + write.rule());

@@ -60,13 +60,13 @@ public final class AuditLog {
         /// then the state's reason would contradict the decision.
         public static Entry explained(
                 Origin origin,
-                ResourcePermission ask,
+                ResourcePermission requested,
                 boolean allowed,
                 AuthorizationState state,
                 SecurityProtocol protocol) {
-            return new Entry(origin, ask, allowed, () -> {
+            return new Entry(origin, requested, allowed, () -> {
                 AclPolicy.Verdict verdict = state.explain(
-                        origin.principal(), protocol, origin.from().getHostAddress(), ask.permission(), ask.name());
+                        origin.principal(), protocol, origin.from().getHostAddress(), requested.permission(), requested.name());
                 return verdict.allowed() == allowed ? verdict.rule() : "the ACLs changed during the request";
             });
         }

@@ -1,8 +1,8 @@
 package io.chronik.security.audit;
 
+import io.chronik.server.authorization.ChangeReader;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.authorization.AdminChange;
-import io.chronik.server.authorization.core.AdminChanges;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.ForwardedRequest;
 import java.util.List;
@@ -17,14 +17,16 @@ import org.slf4j.LoggerFactory;
 public final class AuditedRequest extends ForwardedRequest {
     private static final Logger LOG = LoggerFactory.getLogger(AuditedRequest.class);
 
+    private final ChangeReader reader;
     private final AuditLog audit;
     private final AuditLog.Origin origin;
     private final ClusterImage before;
 
     /// `before` is the metadata at the time of the request, which still has the topics that it deletes.
-    public AuditedRequest(ClientRequest request, AuditLog audit, ClusterImage before) {
+    public AuditedRequest(ClientRequest request, ChangeReader reader, AuditLog audit, ClusterImage before) {
         super(request);
-        this.audit = audit;
+        this.reader = reader;
+this.audit = audit;
         this.origin = AuditLog.Origin.of(request);
         this.before = before;
     }
@@ -45,7 +47,7 @@ public final class AuditedRequest extends ForwardedRequest {
     /// A mistake here must not keep the response from the client: the change has been made.
     private List<AdminChange> changes(Supplier<AbstractResponse> response) {
         try {
-            return AdminChanges.of(body().data(), response.get().data(), before);
+            return reader.read(body().data(), response.get().data(), before);
         } catch (RuntimeException e) {
             LOG.atError()
                     .setCause(e)

@@ -15,26 +15,26 @@ final class DecisionCache {
     static final int MAX = 500;
 
     final AuthorizationState state;
-    final KafkaPrincipal who;
-    private final Map<ResourcePermission, Boolean> known = new ConcurrentHashMap<>();
+    final KafkaPrincipal principal;
+    private final Map<ResourcePermission, Boolean> decisions = new ConcurrentHashMap<>();
 
-    DecisionCache(AuthorizationState state, KafkaPrincipal who) {
+    DecisionCache(AuthorizationState state, KafkaPrincipal principal) {
         this.state = state;
-        this.who = who;
+        this.principal = principal;
     }
 
     /// Whether the cache is still valid for `connection`. States are compared by identity, which is cheap.
     @SuppressWarnings("ReferenceEquality")
     boolean isValidFor(AuthorizationState now, ClientConnection connection) {
-        return state == now && who.equals(connection.principal());
+        return state == now && principal.equals(connection.principal());
     }
 
-    boolean of(ResourcePermission ask, Predicate<ResourcePermission> decide) {
-        Boolean before = known.get(ask);
+    boolean of(ResourcePermission requested, Predicate<ResourcePermission> decide) {
+        Boolean before = decisions.get(requested);
         if (before != null) return before;
-        boolean decided = decide.test(ask);
-        if (known.size() >= MAX) known.clear();
-        known.put(ask, decided);
+        boolean decided = decide.test(requested);
+        if (decisions.size() >= MAX) decisions.clear();
+        decisions.put(requested, decided);
         return decided;
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.ChangeReader;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
@@ -14,8 +16,6 @@ import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.authorization.core.AdminChanges;
-import io.chronik.server.authorization.core.AuthorizationTable;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.http.PageRights;
@@ -47,10 +47,11 @@ import org.jspecify.annotations.Nullable;
 public final class RequestAuthorizer implements Guard, ReadAuthorizer, ImageListener {
     private static final Permission READ_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.READ);
 
-    private static final AuthorizationState UNKNOWN =
+    private static final AuthorizationState BEFORE_FIRST_IMAGE =
             new AuthorizationState("", true, false, new AclPolicy(List.of(), Set.of(), false));
 
     private final NodeSettings settings;
+    private final AuthorizationTable table;
     private final TopicLookup topics;
     private final AuditLog audit;
     private final AclAuthorizer acls = new AclAuthorizer();
@@ -58,11 +59,12 @@ public final class RequestAuthorizer implements Guard, ReadAuthorizer, ImageList
     private volatile AuthorizationState state;
 
     /// `lane` must be used for nothing but the audit log.
-    public RequestAuthorizer(NodeSettings settings, Supplier<ClusterImage> image, boolean autoCreate, Lane lane) {
+    public RequestAuthorizer(NodeSettings settings, AuthorizationTable table, TopicLookup topics, Lane lane) {
         this.settings = settings;
-        this.topics = new TopicLookup(image, autoCreate);
+        this.table = table;
+this.topics = topics;
         this.audit = new AuditLog(lane);
-        this.state = UNKNOWN;
+        this.state = BEFORE_FIRST_IMAGE;
     }
 
     @Override
@@ -76,30 +78,27 @@ public final class RequestAuthorizer implements Guard, ReadAuthorizer, ImageList
 
     @Override
     public void check(ApiKeys api) {
-        AuthorizationTable.row(api);
+        table.get(api);
     }
 
     @Override
     public void pass(ClientRequest request, ApiHandler handler) {
-        ApiHandler next = AdminChanges.isAdministrative(request, topics)
-                ? allowed -> handler.handle(
-                        new AuditedRequest(allowed, audit, topics.image().get()))
+        ApiAuthorization<?, ?> api = table.get(request.header().apiKey());
+        ChangeReader changes = api.changes();
+        ApiHandler next = changes != null && changes.canChange(request, topics)
+                ? allowed -> handler.handle(new AuditedRequest(allowed, changes, audit, topics.image().get()))
                 : handler;
         AuthorizationState now = state;
-        if (!now.enabled()) {
-            next.handle(request);
-            return;
-        }
-        ApiAuthorization<?, ?> row = AuthorizationTable.row(request.header().apiKey());
-        row.pass(request, caller(now, request, row.changes()), topics, next);
+        if (now.enabled()) api.authorize(request, permissions(now, request, api.logsAllowed()), topics, next);
+        else next.handle(request);
     }
 
     @Override
     public @Nullable Predicate<String> of(ClientRequest request) {
         AuthorizationState now = state;
         if (!now.enabled()) return null;
-        RequestPermissions caller = caller(now, request, false);
-        return topic -> caller.authorize(READ_TOPIC.on(topic));
+        RequestPermissions permissions = permissions(now, request, false);
+        return topic -> permissions.authorize(READ_TOPIC.on(topic));
     }
 
     /// The authorizer for the group coordinator, which filters the topics that match a member's regular expression.
@@ -125,30 +124,30 @@ public final class RequestAuthorizer implements Guard, ReadAuthorizer, ImageList
     /// unsecured node serves its HTTP endpoints while it starts.
     public boolean isEnabled() {
         AuthorizationState now = state;
-        return now.equals(UNKNOWN)
+        return now.equals(BEFORE_FIRST_IMAGE)
                 ? AuthorizationState.of(settings, topics.image().get()).enabled()
                 : now.enabled();
     }
 
     /// Authorizes an operation that is not a Kafka request. `what` names it in the audit log.
-    boolean authorize(ResourcePermission ask, AuthorizableRequestContext who, String what) {
+    boolean authorize(ResourcePermission requested, AuthorizableRequestContext who, String what) {
         AuthorizationState now = state;
         boolean allowed = now.isExempt(who.principal(), who.securityProtocol())
                 || acls.allows(
-                        who, ask.permission().operation(), ask.permission().type(), ask.name());
+                        who, requested.permission().operation(), requested.permission().type(), requested.name());
         if (!allowed) {
             AuditLog.Origin origin = new AuditLog.Origin(who.principal(), who.clientAddress(), "", what);
-            audit.add(AuditLog.Entry.explained(origin, ask, false, now, who.securityProtocol()));
+            audit.add(AuditLog.Entry.explained(origin, requested, false, now, who.securityProtocol()));
         }
         return allowed;
     }
 
-    void logDenial(String what, KafkaPrincipal who, InetAddress from, ResourcePermission ask, Supplier<String> rule) {
-        audit.add(new AuditLog.Entry(new AuditLog.Origin(who, from, "", what), ask, false, rule));
+    void logDenial(String what, KafkaPrincipal who, InetAddress from, ResourcePermission requested, Supplier<String> rule) {
+        audit.add(new AuditLog.Entry(new AuditLog.Origin(who, from, "", what), requested, false, rule));
     }
 
-    private RequestPermissions caller(AuthorizationState now, ClientRequest request, boolean changes) {
-        return new RequestPermissions(request, decisions(now, request.connection()), acls, audit, changes);
+    private RequestPermissions permissions(AuthorizationState now, ClientRequest request, boolean logsAllowed) {
+        return new RequestPermissions(request, decisions(now, request.connection()), acls, audit, logsAllowed);
     }
 
     private DecisionCache decisions(AuthorizationState now, ClientConnection connection) {

@@ -19,40 +19,40 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 /// The permissions of one request's sender according to the ACLs. Denials always go to the audit log, and so do
 /// allowed operations if `logsAllowed` is set.
 record RequestPermissions(
-        ClientRequest request, DecisionCache decisions, AclAuthorizer acls, AuditLog audit, boolean logsAllowed)
+        ClientRequest request, DecisionCache cache, AclAuthorizer acls, AuditLog audit, boolean logsAllowed)
         implements ClientPermissions {
     @Override
     public KafkaPrincipal principal() {
-        return decisions.who;
+        return cache.principal;
     }
 
     @Override
-    public boolean authorize(ResourcePermission ask) {
-        boolean allowed = isAllowed(ask);
+    public boolean authorize(ResourcePermission requested) {
+        boolean allowed = isAllowed(requested);
         if (!allowed || logsAllowed) {
             AuditLog.Origin origin = AuditLog.Origin.of(request);
             audit.add(AuditLog.Entry.explained(
-                    origin, ask, allowed, decisions.state, request.connection().protocol()));
+                    origin, requested, allowed, cache.state, request.connection().protocol()));
         }
         return allowed;
     }
 
     @Override
-    public boolean isAllowed(ResourcePermission ask) {
+    public boolean isAllowed(ResourcePermission requested) {
         ApiKeys api = request.header().apiKey();
-        boolean often = api == ApiKeys.PRODUCE || api == ApiKeys.FETCH;
-        return often ? decisions.of(ask, this::decide) : decide(ask);
+        boolean frequent = api == ApiKeys.PRODUCE || api == ApiKeys.FETCH;
+        return frequent ? cache.of(requested, this::decide) : decide(requested);
     }
 
-    private boolean decide(ResourcePermission ask) {
+    private boolean decide(ResourcePermission requested) {
         if (isExempt()) return true;
-        AclOperation wider = ask.permission().orOnCluster();
+        AclOperation wider = requested.permission().orOnCluster();
         return (wider != null && acls.allows(context(), wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME))
                 || acls.allows(
                         context(),
-                        ask.permission().operation(),
-                        ask.permission().type(),
-                        ask.name());
+                        requested.permission().operation(),
+                        requested.permission().type(),
+                        requested.name());
     }
 
     @Override
@@ -61,7 +61,7 @@ record RequestPermissions(
     }
 
     private boolean isExempt() {
-        return decisions.state.isExempt(principal(), request.connection().protocol());
+        return cache.state.isExempt(principal(), request.connection().protocol());
     }
 
     private AuthorizableRequestContext context() {

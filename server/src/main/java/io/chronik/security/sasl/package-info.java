@@ -1,7 +1,8 @@
-/// Logins by SASL: what a connection says before it may ask for anything. Kafka's own SaslServer classes speak the
-/// mechanisms, each behind one [Mechanism]; no class that a setting names is ever loaded. Start at [SaslAuthenticator],
-/// which
-/// stands before the requests of a listener's connections, one [SaslConnectionHandler] each.
+/// SASL authentication with SCRAM, PLAIN, OAUTHBEARER and delegation tokens. Kafka's own `SaslServer` classes
+/// implement the mechanisms, each behind a [SaslMechanism]. No class that a setting names is ever loaded.
+///
+/// Start at [NodeAuthenticator]. It creates a [SaslAuthenticator] for each listener, which puts a
+/// [SaslConnectionHandler] in front of each connection's requests.
 @NullMarked
 package io.chronik.security.sasl;
 

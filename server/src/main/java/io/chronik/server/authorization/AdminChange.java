@@ -1,5 +1,8 @@
 package io.chronik.server.authorization;
 
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
+import org.apache.kafka.common.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,8 +26,13 @@ public record AdminChange(String what, Errors error, List<Detail> details) {
         return new AdminChange(what, error, more);
     }
 
-    public boolean mayHaveHappened() {
+    boolean mayHaveHappened() {
         return error == Errors.NONE || isUncertain(error);
+    }
+
+    /// The name of a topic that a message identifies by `name` or, if that is absent, by `id`. Empty if unknown.
+    public static String topicName(@Nullable String name, Uuid id, ClusterImage image) {
+        return name == null || name.isEmpty() ? image.topic(id).map(TopicImage::name).orElse("") : name;
     }
 
     /// A change that timed out or failed unexpectedly can still take effect.

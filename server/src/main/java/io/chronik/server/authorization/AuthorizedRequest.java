@@ -14,26 +14,26 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// One request on its way through its row of the table to its handler. The steps take out of the request what is not
-/// allowed, and note what that changes in the answer; the handler sees a request that asks for the rest.
+/// A request on its way through the [checks][PermissionCheck] of its API. The checks remove what is denied from the
+/// request, in place, and register edits for the response. The handler sees only the rest.
 ///
 /// @param <Q> the request's data
-/// @param <A> the answer's data
+/// @param <A> the response's data
 public final class AuthorizedRequest<Q extends ApiMessage, A extends ApiMessage> extends ForwardedRequest {
     private final Q data;
     private final ClientPermissions permissions;
     private final TopicLookup topics;
-    private final List<Consumer<A>> changes = new ArrayList<>(2);
-    private final List<Runnable> takenOut = new ArrayList<>(1);
-    private boolean answered;
-    private boolean nothingLeft;
+    private final List<Consumer<A>> responseEdits = new ArrayList<>(2);
+    private final List<Runnable> restores = new ArrayList<>(1);
+    private boolean completed;
+    private boolean skipsHandler;
 
     @SuppressWarnings("unchecked") // The API decides the type of its data.
-    AuthorizedRequest(ClientRequest request, ClientPermissions access, TopicLookup ground) {
+    AuthorizedRequest(ClientRequest request, ClientPermissions permissions, TopicLookup topics) {
         super(request);
         this.data = (Q) request.body().data();
-        this.permissions = access;
-        this.topics = ground;
+        this.permissions = permissions;
+        this.topics = topics;
     }
 
     public Q data() {
@@ -52,59 +52,59 @@ public final class AuthorizedRequest<Q extends ApiMessage, A extends ApiMessage>
         return topics;
     }
 
-    /// `NONE` when `ask` is allowed, otherwise the error for the client.
-    public Errors check(ResourcePermission ask) {
-        return permissions.authorize(ask) ? Errors.NONE : ask.permission().deniedError();
+    /// `NONE` if the operation is allowed, otherwise the error for the client.
+    public Errors check(ResourcePermission requested) {
+        return permissions.authorize(requested) ? Errors.NONE : requested.permission().deniedError();
     }
 
     /// Checks a topic that the request names by id in the versions where `name` is not on the wire.
     ///
     /// An unknown id is rejected here. It must not reach the handler, whose metadata can be newer: the handler
     /// would find a topic that nobody has authorized.
-    public Errors checkTopic(Permission right, boolean byId, String name, Uuid id) {
+    public Errors checkTopic(Permission permission, boolean byId, String name, Uuid id) {
         String resolved = byId ? topics.topicName(id) : name;
-        return resolved == null ? Errors.UNKNOWN_TOPIC_ID : check(right.on(resolved));
+        return resolved == null ? Errors.UNKNOWN_TOPIC_ID : check(permission.on(resolved));
     }
 
-    boolean isAnswered() {
-        return answered;
+    boolean isCompleted() {
+        return completed;
     }
 
-    /// The whole request is refused; no further step is taken.
+    /// Fails the whole request. No further check runs.
     public void reject(Errors error) {
-        answered = true;
+        completed = true;
         request.fail(error.exception());
     }
 
-    /// This is the answer to the whole request; no further step is taken.
+    /// Completes the request with `response`. No further check runs.
     public void respond(AbstractResponse response) {
-        answered = true;
+        completed = true;
         request.reply(response);
     }
 
-    /// What the answer is to be changed by, once it is there; perhaps on another thread.
-    public void editResponse(Consumer<A> change) {
-        changes.add(change);
+    /// Registers an edit of the handler's response. It can run on another thread.
+    public void editResponse(Consumer<A> edit) {
+        responseEdits.add(edit);
     }
 
-    /// Something was taken out of the request, and `putBack` undoes it: an error is the answer to all that was asked.
-    public void restoreOnFailure(Runnable putBack) {
-        takenOut.add(putBack);
+    /// Registers how to put back a part that was removed. If the request fails as a whole, the error response must
+    /// cover everything that the client asked for.
+    public void restoreOnFailure(Runnable restore) {
+        restores.add(restore);
     }
 
-    /// Nothing is left of the request that its handler should see.
+    /// Responds without calling the handler, because no part of the request remains.
     public void skipHandler() {
-        nothingLeft = true;
+        skipsHandler = true;
     }
 
-    void enter(ApiHandler handler) {
-        if (answered) return;
-        if (nothingLeft) reply(nothing());
-        else handler.handle(changes.isEmpty() ? request : this);
+    void dispatch(ApiHandler handler) {
+        if (skipsHandler) reply(emptyResponse());
+        else handler.handle(responseEdits.isEmpty() ? request : this);
     }
 
-    /// An answer without any part.
-    private AbstractResponse nothing() {
+    /// A response without any parts.
+    private AbstractResponse emptyResponse() {
         ApiMessage data = ApiMessageType.fromApiKey(header().apiKey().id).newResponse();
         ByteBufferAccessor bytes = MessageUtil.toByteBufferAccessor(data, version());
         return AbstractResponse.parseResponse(header().apiKey(), new ByteBufferAccessor(bytes.buffer()), version());
@@ -115,20 +115,20 @@ public final class AuthorizedRequest<Q extends ApiMessage, A extends ApiMessage>
     @Override
     @SuppressWarnings("unchecked") // The API decides the type of its data.
     public void reply(AbstractResponse response) {
-        changes.forEach(change -> change.accept((A) response.data()));
+        responseEdits.forEach(edit -> edit.accept((A) response.data()));
         request.reply(response);
     }
 
-    /// A producer that waits for no answer learns of a refusal by the end of its connection.
+    /// A producer with acks=0 gets no response, so a closed connection is the only way to tell it of a denial.
     @Override
     public void replyNothing() {
-        if (takenOut.isEmpty()) request.replyNothing();
+        if (restores.isEmpty()) request.replyNothing();
         else request.close("produce with acks=0 is not authorized for all of its topics, or has an unknown topic id");
     }
 
     @Override
     public void fail(Throwable failure) {
-        takenOut.forEach(Runnable::run);
+        restores.forEach(Runnable::run);
         request.fail(failure);
     }
 }

@@ -4,16 +4,16 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// What the sender of one request may do. Any thread.
+/// What the sender of one request is allowed to do. Thread-safe.
 public interface ClientPermissions {
     KafkaPrincipal principal();
 
-    /// Whether it may do what it asked for; the audit log hears of it.
-    boolean authorize(ResourcePermission ask);
+    /// Decides about an operation that the client has requested, and reports the decision to the audit log.
+    boolean authorize(ResourcePermission requested);
 
-    /// Whether it may know of something that it did not ask for by name, or what it could do: nothing is logged.
-    boolean isAllowed(ResourcePermission ask);
+    /// Decides without logging. Use it to filter a response, or to list the client's authorized operations.
+    boolean isAllowed(ResourcePermission requested);
 
-    /// Whether there may be a resource of this kind on which it has the right.
+    /// Whether `operation` is allowed on at least one possible resource of this type.
     boolean isAllowedOnAny(ResourceType type, AclOperation operation);
 }

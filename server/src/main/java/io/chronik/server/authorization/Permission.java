@@ -6,8 +6,10 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/// An operation on a kind of resource. Who may do `orOnCluster` on the whole cluster needs no right on single
-/// resources.
+/// An ACL operation on a type of resource.
+///
+/// @param orOnCluster an operation on the cluster that grants this permission for all resources; null if there is
+///     none
 public record Permission(
         ResourceType type, AclOperation operation, @Nullable AclOperation orOnCluster) {
     public static Permission of(ResourceType type, AclOperation operation) {
@@ -22,17 +24,17 @@ public record Permission(
         return new Permission(type, operation, wider);
     }
 
-    /// This right on one resource.
+    /// This permission on the resource `name`.
     public ResourcePermission on(String name) {
         return new ResourcePermission(this, name);
     }
 
-    /// This right on the one resource of its kind.
+    /// This permission on the cluster resource.
     public ResourcePermission onCluster() {
         return on(Resource.CLUSTER_NAME);
     }
 
-    /// What a client is told that does not have it.
+    /// The error for a client that lacks this permission.
     public Errors deniedError() {
         return switch (type) {
             case TOPIC -> Errors.TOPIC_AUTHORIZATION_FAILED;
@@ -40,7 +42,7 @@ public record Permission(
             case TRANSACTIONAL_ID -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
             case DELEGATION_TOKEN, USER -> Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED;
             case CLUSTER -> Errors.CLUSTER_AUTHORIZATION_FAILED;
-            case UNKNOWN, ANY -> throw new IllegalStateException("no kind of resource: " + type);
+            case UNKNOWN, ANY -> throw new IllegalStateException("not a concrete resource type: " + type);
         };
     }
 

@@ -1,5 +1,7 @@
 package io.chronik.server.authorization;
 
+import java.util.function.BiFunction;
+import org.apache.kafka.common.acl.AclOperation;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,134 +14,150 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// One thing that a row of the table asks of a request. `needs` says what for whoever reads the table; `take` does it.
+/// One step of authorizing a request. `action` performs it, and `requirements` documents it for the reference page.
+/// The static factories cover the common cases. A custom check uses the constructor and the methods of
+/// [AuthorizedRequest].
 ///
 /// @param <Q> the request's data
-/// @param <A> the answer's data
+/// @param <A> the response's data
 public record PermissionCheck<Q extends ApiMessage, A extends ApiMessage>(
-        List<Requirement> needs, Consumer<AuthorizedRequest<Q, A>> take) {
+        List<Requirement> requirements, Consumer<AuthorizedRequest<Q, A>> action) {
 
-    /// What a request needs the right on; null when this request needs none.
+    /// Finds the resource that a request needs a permission on. Null if this request needs none.
     @FunctionalInterface
     public interface RequestResource<Q extends ApiMessage, A extends ApiMessage> {
         @Nullable
-        ResourcePermission of(AuthorizedRequest<Q, A> passage);
+        ResourcePermission of(AuthorizedRequest<Q, A> request);
     }
 
-    /// What a part of a request needs the right on; null when its handler is to say what is wrong with it.
+    /// Finds the resource that one part of a request needs a permission on. Null for an invalid part, which the
+    /// handler rejects.
     @FunctionalInterface
     public interface PartResource<Q extends ApiMessage, A extends ApiMessage, P> {
         @Nullable
-        ResourcePermission of(P part, AuthorizedRequest<Q, A> passage);
+        ResourcePermission of(P part, AuthorizedRequest<Q, A> request);
     }
 
     /// Decides about one part of a request: `NONE` leaves it to the handler, any other error is its response.
     @FunctionalInterface
     public interface PartCheck<Q extends ApiMessage, A extends ApiMessage, P> {
-        Errors of(P part, AuthorizedRequest<Q, A> passage);
+        Errors of(P part, AuthorizedRequest<Q, A> request);
     }
 
-    /// A part of a request that its sender has no right to.
+    /// A part that was removed from a request, such as one topic, with its error.
     public record Rejected<P>(P part, Errors error) {}
 
-    /// Without the right, all is refused.
+    /// Rejects the whole request unless the permission is granted.
     public static <Q extends ApiMessage, A extends ApiMessage> PermissionCheck<Q, A> wholeRequest(
-            Permission right, RequestResource<Q, A> asking) {
-        return new PermissionCheck<>(List.of(new Requirement(right, WhenDenied.REJECT_REQUEST)), passage -> {
-            ResourcePermission ask = asking.of(passage);
-            if (ask != null && !passage.permissions().authorize(ask))
-                passage.reject(ask.permission().deniedError());
+            Permission permission, RequestResource<Q, A> resource) {
+        return new PermissionCheck<>(List.of(new Requirement(permission, WhenDenied.REJECT_REQUEST)), request -> {
+            ResourcePermission requested = resource.of(request);
+            if (requested != null && !request.permissions().authorize(requested))
+                request.reject(requested.permission().deniedError());
         });
     }
 
-    /// Without a right, a part is refused, and `add` puts it into the answer. When no part is left, the handler is only
-    /// asked if `evenForNothing`.
-    public static <Q extends ApiMessage, A extends ApiMessage, P> PermissionCheck<Q, A> eachPart(
-            List<Permission> rights,
-            Function<Q, ? extends @Nullable Collection<P>> parts,
-            PartResource<Q, A, P> asking,
-            boolean evenForNothing,
-            BiConsumer<A, List<Rejected<P>>> add) {
-        return eachPartChecked(rights, parts, checking(asking), evenForNothing, add);
+    /// Rejects the whole request unless `operation` is allowed on the cluster.
+    public static PermissionCheck<ApiMessage, ApiMessage> onCluster(AclOperation operation) {
+        Permission permission = Permission.ofCluster(operation);
+        return wholeRequest(permission, _ -> permission.onCluster());
     }
 
-    /// The same for parts that can also be rejected for another reason than a missing permission.
+    /// Removes each denied part from the request, and lets `report` add its error to the response. If no part
+    /// remains, the handler is called only if `handleIfEmpty`.
+    public static <Q extends ApiMessage, A extends ApiMessage, P> PermissionCheck<Q, A> eachPart(
+            List<Permission> permissions,
+            Function<Q, ? extends @Nullable Collection<P>> parts,
+            PartResource<Q, A, P> resource,
+            boolean handleIfEmpty,
+            BiConsumer<A, List<Rejected<P>>> report) {
+        return eachPartChecked(permissions, parts, checking(resource), handleIfEmpty, report);
+    }
+
+    /// Like [#eachPart], for parts that can also be rejected for a reason other than a missing permission.
     public static <Q extends ApiMessage, A extends ApiMessage, P> PermissionCheck<Q, A> eachPartChecked(
-            List<Permission> rights,
+            List<Permission> permissions,
             Function<Q, ? extends @Nullable Collection<P>> parts,
             PartCheck<Q, A, P> check,
-            boolean evenForNothing,
-            BiConsumer<A, List<Rejected<P>>> add) {
-        List<Requirement> needs = rights.stream()
-                .map(right -> new Requirement(right, WhenDenied.REJECT_PART))
+            boolean handleIfEmpty,
+            BiConsumer<A, List<Rejected<P>>> report) {
+        List<Requirement> requirements = permissions.stream()
+                .map(permission -> new Requirement(permission, WhenDenied.REJECT_PART))
                 .toList();
-        return new PermissionCheck<>(needs, passage -> {
-            Collection<P> all = parts.apply(passage.data());
+        return new PermissionCheck<>(requirements, request -> {
+            Collection<P> all = parts.apply(request.data());
             if (all == null) return;
-            List<Rejected<P>> refused = removeFailing(all, check, passage);
-            if (refused.isEmpty()) return;
-            passage.editResponse(answer -> add.accept(answer, refused));
-            passage.restoreOnFailure(() -> refused.forEach(one -> all.add(one.part())));
-            if (all.isEmpty() && !evenForNothing) passage.skipHandler();
+            List<Rejected<P>> rejections = removeFailing(all, check, request);
+            if (rejections.isEmpty()) return;
+            request.editResponse(response -> report.accept(response, rejections));
+            request.restoreOnFailure(() -> rejections.forEach(rejection -> all.add(rejection.part())));
+            if (all.isEmpty() && !handleIfEmpty) request.skipHandler();
         });
     }
 
-    /// The same for parts that all need one right.
+    /// Like the other [#eachPart], for parts that all need the same permission.
     public static <Q extends ApiMessage, A extends ApiMessage, P> PermissionCheck<Q, A> eachPart(
-            Permission right,
+            Permission permission,
             Function<Q, ? extends @Nullable Collection<P>> parts,
             Function<P, @Nullable String> name,
-            BiConsumer<A, List<Rejected<P>>> add) {
+            BiConsumer<A, List<Rejected<P>>> report) {
         return eachPart(
-                List.of(right),
+                List.of(permission),
                 parts,
                 (part, _) -> {
                     String named = name.apply(part);
-                    return named == null ? null : right.on(named);
+                    return named == null ? null : permission.on(named);
                 },
                 false,
-                add);
+                report);
     }
 
+    /// Removes the denied parts from `all`, and returns them. For checks that the factories above cannot express.
     public static <Q extends ApiMessage, A extends ApiMessage, P> List<Rejected<P>> removeDenied(
-            Collection<P> all, PartResource<Q, A, P> asking, AuthorizedRequest<Q, A> passage) {
-        return removeFailing(all, checking(asking), passage);
+            Collection<P> all, PartResource<Q, A, P> resource, AuthorizedRequest<Q, A> request) {
+        return removeFailing(all, checking(resource), request);
     }
 
+    /// Removes the parts for which `check` returns an error from `all`, and returns them.
     public static <Q extends ApiMessage, A extends ApiMessage, P> List<Rejected<P>> removeFailing(
-            Collection<P> all, PartCheck<Q, A, P> check, AuthorizedRequest<Q, A> passage) {
-        List<Rejected<P>> refused = new ArrayList<>(0);
+            Collection<P> all, PartCheck<Q, A, P> check, AuthorizedRequest<Q, A> request) {
+        List<Rejected<P>> rejections = new ArrayList<>(0);
         all.removeIf(part -> {
-            Errors error = check.of(part, passage);
+            Errors error = check.of(part, request);
             if (error == Errors.NONE) return false;
-            refused.add(new Rejected<>(part, error));
+            rejections.add(new Rejected<>(part, error));
             return true;
         });
-        return refused;
+        return rejections;
     }
 
     private static <Q extends ApiMessage, A extends ApiMessage, P> PartCheck<Q, A, P> checking(
-            PartResource<Q, A, P> asking) {
-        return (part, passage) -> {
-            ResourcePermission ask = asking.of(part, passage);
-            return ask == null ? Errors.NONE : passage.check(ask);
+            PartResource<Q, A, P> resource) {
+        return (part, request) -> {
+            ResourcePermission requested = resource.of(part, request);
+            return requested == null ? Errors.NONE : request.check(requested);
         };
     }
 
-    /// What has not the right is not in the answer: `keep` removes all whose name does not pass.
+    /// Hides resources from the response: `keep` must remove each one whose name fails the given test.
     public static <Q extends ApiMessage, A extends ApiMessage> PermissionCheck<Q, A> filterResponse(
-            Permission right, BiConsumer<A, Predicate<String>> keep) {
+            Permission permission, BiConsumer<A, Predicate<String>> keep) {
         return new PermissionCheck<>(
-                List.of(new Requirement(right, WhenDenied.OMIT)),
-                passage -> passage.editResponse(answer ->
-                        keep.accept(answer, name -> passage.permissions().isAllowed(right.on(name)))));
+                List.of(new Requirement(permission, WhenDenied.OMIT)),
+                request -> request.editResponse(response ->
+                        keep.accept(response, name -> request.permissions().isAllowed(permission.on(name)))));
     }
 
-    /// A list as the answer has it, which may not be changed, and more.
+    /// A new list with the elements of both, because the lists in a response can be immutable.
     public static <T> List<T> concat(List<T> some, Collection<? extends T> more) {
         List<T> all = new ArrayList<>(some.size() + more.size());
         all.addAll(some);
         all.addAll(more);
         return all;
+    }
+
+    /// Turns each rejected part into its element of the response.
+    public static <P, R> List<R> toResponses(List<Rejected<P>> rejections, BiFunction<P, Errors, R> response) {
+        return rejections.stream().map(rejection -> response.apply(rejection.part(), rejection.error())).toList();
     }
 }

@@ -1,13 +1,13 @@
 package io.chronik.server.authorization;
 
-/// A right that an API needs, and what happens without it.
+/// Documents a permission that an API requires, and what happens if it is denied.
 public record Requirement(Permission permission, WhenDenied whenDenied) {
     public enum WhenDenied {
-        /// The whole request is refused.
+        /// The whole request fails.
         REJECT_REQUEST,
-        /// The part of the request that names the resource is refused, the rest is answered.
+        /// The part of the request that names the resource fails, and the rest is served.
         REJECT_PART,
-        /// The resource is not in the answer, as if it was not there.
+        /// The resource is omitted from the response, as if it did not exist.
         OMIT
     }
 }

@@ -1,4 +1,4 @@
 package io.chronik.server.authorization;
 
-/// A right on one resource, which somebody needs.
+/// A permission on one named resource, such as READ on the topic `orders`.
 public record ResourcePermission(Permission permission, String name) {}

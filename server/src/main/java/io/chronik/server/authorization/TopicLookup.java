@@ -6,9 +6,10 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// What the table looks up besides rights: which topic an id stands for, and whether asking for a topic creates it.
+/// What permission checks need to know about topics: their names by id, whether they exist, and whether they are
+/// created automatically.
 public record TopicLookup(Supplier<ClusterImage> image, boolean autoCreate) {
-    /// Null when this node knows no topic with that id.
+    /// Null if this node knows no topic with that id.
     public @Nullable String topicName(Uuid id) {
         return image.get().topic(id).map(TopicImage::name).orElse(null);
     }

@@ -1,6 +1,9 @@
-/// Who may do what: one table with a row for each API ([AuthorizationTable]), the decisions by the cluster's rules
-/// ([Authority]), and [Rights], which stands before the handlers of clients' listeners and runs on both. Start there.
-/// [AuditLog] writes down decisions, and the administrative changes that [AdminChanges] reads from responses.
+/// The vocabulary in which the core and the features state what their requests require. Handlers know nothing about
+/// ACLs: each API has an [ApiAuthorization], whose [checks][PermissionCheck] remove what is denied from a request
+/// before the handler sees it, and add the errors to its response (ADR 0052).
+///
+/// This package decides nothing itself. It relies on [ClientPermissions], which the security module implements with
+/// the cluster's ACLs. Start at [ApiAuthorization].
 @NullMarked
 package io.chronik.server.authorization;
 

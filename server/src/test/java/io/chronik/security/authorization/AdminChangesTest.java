@@ -1,5 +1,9 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.ChangeReader;
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -7,8 +11,6 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.authorization.core.AdminChanges;
-import io.chronik.server.authorization.core.AuthorizationTable;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import java.util.List;
@@ -32,13 +34,15 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.junit.jupiter.api.Test;
 
 class AdminChangesTest {
+    private static final AuthorizationTable TABLE = AllApis.table();
+
     @Test
-    void everyApiThatAuthorizationCallsAChangeIsLogged() {
-        assertThat(AuthorizationTable.apis())
-                .filteredOn(api -> AuthorizationTable.row(api).changes())
-                .isSubsetOf(AdminChanges.APIS);
-        for (ApiKeys api : AdminChanges.APIS)
-            assertThat(AdminChanges.of(api.messageType.newRequest(), api.messageType.newResponse(), ClusterImage.EMPTY))
+    void everyAuditedApiHasAReaderThatUnderstandsIt() {
+        List<ApiKeys> audited = TABLE.entries().stream().filter(entry -> entry.changes() != null).map(ApiAuthorization::api).toList();
+
+        assertThat(audited).hasSize(24);
+        for (ApiKeys api : audited)
+            assertThat(reader(api).read(api.messageType.newRequest(), api.messageType.newResponse(), ClusterImage.EMPTY))
                     .as(api.name)
                     .hasSizeLessThan(2);
     }
@@ -57,7 +61,7 @@ class AdminChangesTest {
         ApiMessage response =
                 request.getErrorResponse(new TimeoutException("slow")).data();
         // When
-        List<AdminChange> changes = AdminChanges.of(request.data(), response, before);
+        List<AdminChange> changes = reader(ApiKeys.DELETE_TOPICS).read(request.data(), response, before);
         // Then
         assertThat(changes).singleElement().satisfies(change -> {
             assertThat(change.error()).isEqualTo(Errors.REQUEST_TIMED_OUT);
@@ -81,7 +85,7 @@ class AdminChangesTest {
                         .setResourceType(broker)
                         .setResourceName("1")));
         // When
-        List<AdminChange> changes = AdminChanges.of(request, response, ClusterImage.EMPTY);
+        List<AdminChange> changes = reader(ApiKeys.ALTER_CONFIGS).read(request, response, ClusterImage.EMPTY);
         // Then
         String changed = "config changed on=BROKER name=1 config=";
         assertThat(changes)
@@ -98,12 +102,16 @@ class AdminChangesTest {
     void aConsumersCommitIsNoAdministrativeChange() {
         OffsetCommitRequestData commit = new OffsetCommitRequestData().setGroupId("billing");
 
-        assertThat(AdminChanges.isAdministrative(
+        assertThat(reader(ApiKeys.OFFSET_COMMIT).canChange(
                         new RecordedRequest(
                                 RecordedRequest.received(ApiKeys.OFFSET_COMMIT, 9, commit), new RecordedConnection()),
                         new TopicLookup(() -> ClusterImage.EMPTY, true)))
                 .isFalse();
     }
+
+    private static ChangeReader reader(ApiKeys api) {
+return Objects.requireNonNull(TABLE.get(api).changes());
+}
 
     private static String text(AdminChange change) {
         return change.details().stream()

@@ -1,12 +1,13 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.api.Apis;
-import io.chronik.server.authorization.core.AuthorizationTable;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.lane.VirtualTime;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class AuthorizationTableTest {
     private static final String REWRITE = "chronik.docs.rewrite";
 
-    /// Kafka's brokers serve them, and nodes do not. Who begins to must say what they need.
+    /// APIs that Kafka's brokers serve and Chronik does not.
     private static final Set<ApiKeys> NOT_SERVED = EnumSet.of(
             ApiKeys.ALTER_REPLICA_LOG_DIRS,
             ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
@@ -44,32 +45,40 @@ class AuthorizationTableTest {
             ApiKeys.UNREGISTER_CONTROLLER);
 
     @Test
-    void everyApiOfABrokerHasARowOrIsNotServed() {
-        for (ApiKeys api : ApiKeys.brokerApis())
-            assertThat(AuthorizationTable.find(api).isPresent()).as(api.name()).isNotEqualTo(NOT_SERVED.contains(api));
+    void everyBrokerApiHasAnEntryOrIsNotServed() {
+        Set<ApiKeys> served = EnumSet.copyOf(ApiKeys.brokerApis());
+        served.removeAll(NOT_SERVED);
+
+        assertThat(AllApis.table().entries()).extracting(ApiAuthorization::api).containsExactlyElementsOf(served);
     }
 
     @Test
-    void whatHasNoRowCannotBeServedToClients() {
-        RequestAuthorizer rights = new RequestAuthorizer(
+    void aFeatureCannotReplaceTheAuthorizationOfAnotherApi() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> AllApis.table().add(ApiAuthorization.of(ApiKeys.PRODUCE)))
+                .withMessage("the authorization of PRODUCE is defined twice");
+    }
+
+    @Test
+    void anApiWithoutAnEntryCannotBeServedToClients() {
+        RequestAuthorizer authorizer = new RequestAuthorizer(
                 new NodeSettings(new KafkaConfigCatalog(), Map.of()),
-                () -> ClusterImage.EMPTY,
-                true,
+                AllApis.table(), new TopicLookup(() -> ClusterImage.EMPTY, true),
                 new VirtualTime().lane());
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new Apis.Builder(rights).add(ApiKeys.SHARE_FETCH, _ -> {}))
-                .withMessage("SHARE_FETCH has no row in the table of rights");
+                .isThrownBy(() -> new Apis.Builder(authorizer).add(ApiKeys.SHARE_FETCH, _ -> {}))
+                .withMessage("no authorization is defined for SHARE_FETCH");
     }
 
     @Test
-    void thePageShowsTheTableThatRuns() throws IOException {
+    void theReferencePageShowsTheEnforcedTable() throws IOException {
         // Given
-        Path page = repository().resolve("docs/rights.md");
+        Path page = repository().resolve("docs/reference/permissions.md");
         String expected = PermissionsPage.render();
         if (Boolean.getBoolean(REWRITE)) Files.writeString(page, expected);
         // Then
         assertThat(Files.readString(page))
-                .withFailMessage("docs/rights.md is stale; run this test with -D" + REWRITE + "=true")
+                .withFailMessage("docs/reference/permissions.md is stale; run this test with -D" + REWRITE + "=true")
                 .isEqualTo(expected);
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -29,15 +30,14 @@ import org.junit.jupiter.api.Test;
 
 class HttpAuthorizerTest {
     private static PageRights pages(Map<String, String> settings, AclBinding... acls) {
-        RequestAuthorizer rights = new RequestAuthorizer(
+        RequestAuthorizer authorizer = new RequestAuthorizer(
                 new NodeSettings(new KafkaConfigCatalog(), settings),
-                () -> ClusterImage.EMPTY,
-                true,
+                AllApis.table(), new TopicLookup(() -> ClusterImage.EMPTY, true),
                 new VirtualTime().lane());
         ImageDelta.Builder delta = new ImageDelta.Builder(ClusterImage.EMPTY);
         delta.apply(new SecurityCommand.AddAcls(List.of(acls)));
-        rights.onImage(delta.at(1));
-        return rights.pages((user, password) ->
+        authorizer.onImage(delta.at(1));
+        return authorizer.pages((user, password) ->
                 password.equals("right") ? Optional.of(new KafkaPrincipal("User", user)) : Optional.empty());
     }
 

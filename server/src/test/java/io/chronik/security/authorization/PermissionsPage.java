@@ -1,76 +1,69 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.Requirement;
-import io.chronik.server.authorization.core.AuthorizationTable;
 import java.util.Comparator;
-import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.protocol.ApiKeys;
 
-/// docs/rights.md: the table as people read it.
+/// Renders docs/reference/permissions.md from the authorization table.
 final class PermissionsPage {
     private static final String HEAD = """
-            # What each request needs
+            # Permissions: the ACLs that each request needs
 
-            This table is generated from the one that nodes enforce. A test compares their responses with those of Kafka 4.4,
-            for each request in each version: without each permission in turn, and with no more than the needed ACLs.
-            `chronik security can` tells what a user may do, and by which ACL.
+            Use this table to find the ACL that a client is missing. To check one user, run `chronik security can`, which
+            names the ACL that decides. To grant a permission, see [Add an ACL](../security/acls.md#add-an-acl).
 
-            `READ`, `WRITE`, `DELETE` and `ALTER` each imply `DESCRIBE`, and `ALTER_CONFIGS` implies `DESCRIBE_CONFIGS`. A
-            permission after "or" is one on the cluster, which makes the one before it unnecessary. `WRITE` on any topic implies
-            `IDEMPOTENT_WRITE`. Requests that are not in the table are not served.
+            - `READ`, `WRITE`, `DELETE` and `ALTER` each imply `DESCRIBE`. `ALTER_CONFIGS` implies `DESCRIBE_CONFIGS`.
+            - `WRITE` on any topic implies `IDEMPOTENT_WRITE` on the cluster.
+            - Where a row says "or", either permission is enough.
+            - A request needs a permission only if it uses that resource or function. For example, Produce needs `WRITE` on
+              the transactional id only for transactional records.
+            - A topic that a request names by id is authorized by its name. An id that the node does not know gets
+              `UNKNOWN_TOPIC_ID`, regardless of ACLs.
+            - Chronik does not serve requests that are not in the table.
 
-            A topic that a request names by id is authorized by its name. An id that the node does not know gets
-            `UNKNOWN_TOPIC_ID`, whatever the ACLs say.
+            This page is generated from the table that nodes enforce. A test compares Chronik's responses with Kafka 4.4's
+            for every version of every request: without each permission in turn, and with only the required ACLs.
 
-            | request | needs | without it |
+            | Request | Required permission | If it is missing |
             |---|---|---|
             """;
 
     private PermissionsPage() {}
 
     static String render() {
-        return HEAD
-                + AuthorizationTable.apis().stream()
-                        .sorted(Comparator.comparing(api -> api.name))
+        return HEAD + AllApis.table().entries().stream()
+                        .sorted(Comparator.comparing(entry -> entry.api().name))
                         .map(PermissionsPage::rows)
                         .collect(Collectors.joining());
     }
 
-    private static String rows(ApiKeys api) {
-        List<Requirement> needs = AuthorizationTable.needs(api);
-        if (needs.isEmpty()) return "| " + api.name + " | nothing | |\n";
+    private static String rows(ApiAuthorization<?, ?> entry) {
+        String api = entry.api().name;
+        if (entry.requirements().isEmpty()) return "| " + api + " | none | |\n";
         StringBuilder rows = new StringBuilder();
-        for (Requirement need : needs.stream().distinct().toList())
-            rows.append(rows.isEmpty() ? "| " + api.name : "|")
-                    .append(" | ")
-                    .append(right(need.permission()))
-                    .append(" | ")
-                    .append(without(need))
-                    .append(" |\n");
+        for (Requirement requirement : entry.requirements().stream().distinct().toList())
+            rows.append("| %s | %s | %s |\n".formatted(api, permission(requirement.permission()), whenDenied(requirement)));
         return rows.toString();
     }
 
-    private static String right(Permission right) {
-        String wider = right.orOnCluster() == null ? "" : " or `" + right.orOnCluster() + "` on the cluster";
-        return "`" + right.operation() + "` on " + what(right) + wider;
+    private static String permission(Permission permission) {
+        String alternative = permission.orOnCluster() == null ? "" : " or `" + permission.orOnCluster() + "` on the cluster";
+        return "`" + permission.operation() + "` on the " + resource(permission) + alternative;
     }
 
-    private static String what(Permission right) {
-        return switch (right.type()) {
-            case CLUSTER -> "the cluster";
-            case TRANSACTIONAL_ID -> "the transactional id";
-            case DELEGATION_TOKEN -> "the token";
-            default -> "the " + right.type().name().toLowerCase(java.util.Locale.ROOT);
-        };
+    private static String resource(Permission permission) {
+        return permission.type().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    private static String without(Requirement need) {
-        return switch (need.whenDenied()) {
-            case REJECT_REQUEST -> "`" + need.permission().deniedError() + "`";
-            case REJECT_PART -> "`" + need.permission().deniedError() + "` for that part";
-            case OMIT -> "left out";
+    private static String whenDenied(Requirement requirement) {
+        Permission permission = requirement.permission();
+        return switch (requirement.whenDenied()) {
+            case REJECT_REQUEST -> "`" + permission.deniedError() + "`";
+            case REJECT_PART -> "`" + permission.deniedError() + "` for the affected entries";
+            case OMIT -> "the information is omitted from the response";
         };
     }
 }

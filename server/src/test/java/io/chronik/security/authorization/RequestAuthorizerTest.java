@@ -1,5 +1,6 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -73,7 +74,7 @@ class RequestAuthorizerTest {
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger(AuditLog.class);
     private ClusterImage image = ClusterImage.EMPTY;
-    private RequestAuthorizer rights;
+    private RequestAuthorizer authorizer;
 
     @BeforeEach
     void begin() {
@@ -90,8 +91,8 @@ class RequestAuthorizerTest {
     }
 
     private void begin(Map<String, String> settings) {
-        rights = new RequestAuthorizer(
-                new NodeSettings(new KafkaConfigCatalog(), settings), () -> image, true, time.lane());
+        authorizer = new RequestAuthorizer(
+                new NodeSettings(new KafkaConfigCatalog(), settings), AllApis.table(), new TopicLookup(() -> image, true), time.lane());
     }
 
     private void apply(Command... commands) {
@@ -99,7 +100,7 @@ class RequestAuthorizerTest {
         for (Command command : commands) delta.apply(command);
         ImageDelta changed = delta.at(image.appliedIndex() + commands.length);
         image = changed.after();
-        rights.onImage(changed);
+        authorizer.onImage(changed);
     }
 
     private static AclBinding allow(AclOperation operation, String topic) {
@@ -145,7 +146,7 @@ class RequestAuthorizerTest {
 
     private Map<String, Errors> ask(String... topics) {
         RecordedRequest request = listOffsets(topics);
-        rights.pass(request, RequestAuthorizerTest::answer);
+        authorizer.pass(request, RequestAuthorizerTest::answer);
         return errors(request);
     }
 
@@ -157,10 +158,10 @@ class RequestAuthorizerTest {
         RecordedRequest request = listOffsets("orders");
         // When
         List<ClientRequest> handled = new ArrayList<>();
-        rights.pass(request, handled::add);
+        authorizer.pass(request, handled::add);
         // Then
         assertThat(handled).containsExactly(request);
-        assertThat(rights.of(request)).isNull();
+        assertThat(authorizer.of(request)).isNull();
     }
 
     @Test
@@ -203,12 +204,12 @@ class RequestAuthorizerTest {
         // Given
         AclBinding rule = allow(AclOperation.READ, "mine");
         apply(new SecurityCommand.AddAcls(List.of(rule)));
-        Predicate<String> before = rights.of(fetch());
+        Predicate<String> before = authorizer.of(fetch());
         assertThat(before).accepts("mine").rejects("yours");
         // When
         apply(new SecurityCommand.RemoveAcls(List.of(rule)));
         // Then
-        assertThat(rights.of(fetch())).rejects("mine");
+        assertThat(authorizer.of(fetch())).rejects("mine");
     }
 
     @Test
@@ -217,7 +218,7 @@ class RequestAuthorizerTest {
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"))));
         RecordedRequest request = listOffsets("mine", "yours");
         // When
-        rights.pass(request, asked -> asked.fail(new NotLeaderOrFollowerException("gone")));
+        authorizer.pass(request, asked -> asked.fail(new NotLeaderOrFollowerException("gone")));
         // Then
         assertThat(errors(request)).containsOnlyKeys("mine", "yours");
     }
@@ -237,7 +238,7 @@ class RequestAuthorizerTest {
         RecordedRequest request = new RecordedRequest(RecordedRequest.received(ApiKeys.PRODUCE, 12, data), connection);
         // When
         List<Integer> topics = new ArrayList<>();
-        rights.pass(request, asked -> {
+        authorizer.pass(request, asked -> {
             topics.add(((ProduceRequest) asked.body()).data().topicData().size());
             asked.replyNothing();
         });
@@ -382,7 +383,7 @@ class RequestAuthorizerTest {
                 new AccessControlEntry("User:*", "*", AclOperation.DELETE, AclPermissionType.ALLOW)))));
         DeleteGroupsRequestData data = new DeleteGroupsRequestData().setGroupsNames(List.of("billing"));
         // When
-        rights.pass(
+        authorizer.pass(
                 new RecordedRequest(RecordedRequest.received(ApiKeys.DELETE_GROUPS, 2, data), connection.as("ann")),
                 _ -> {});
         // Then
@@ -431,7 +432,7 @@ class RequestAuthorizerTest {
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN, 3, new DescribeDelegationTokenRequestData().setOwners(null)),
                 connection.as("ann"));
         // When
-        rights.pass(
+        authorizer.pass(
                 request,
                 asked -> asked.reply(AbstractResponse.parseResponse(
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN,
@@ -463,7 +464,7 @@ class RequestAuthorizerTest {
                                 .setOwnerPrincipalType("User")
                                 .setOwnerPrincipalName(owner)),
                 connection.as("ann"));
-        rights.pass(request, _ -> {});
+        authorizer.pass(request, _ -> {});
         return request.waits()
                 ? null
                 : request.answer(AbstractResponse.class)
@@ -479,13 +480,13 @@ class RequestAuthorizerTest {
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.READ, "mine"))));
         var member = new CoordinatorRequest(fetch()).context();
         // Then
-        assertThat(rights.authorizer().authorize(member, List.of(describe("mine"), describe("yours"))))
+        assertThat(authorizer.authorizer().authorize(member, List.of(describe("mine"), describe("yours"))))
                 .containsExactly(AuthorizationResult.ALLOWED, AuthorizationResult.DENIED);
         // When
         begin(Map.of());
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.READ, "more"))));
         // Then
-        assertThat(rights.authorizer().authorize(member, List.of(describe("yours"))))
+        assertThat(authorizer.authorizer().authorize(member, List.of(describe("yours"))))
                 .containsExactly(AuthorizationResult.ALLOWED);
     }
 

@@ -1,5 +1,7 @@
 package io.chronik.security.authorization;
 
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -11,7 +13,6 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.authorization.core.AuthorizationTable;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadReplicas;
@@ -102,12 +103,11 @@ class TopicIdAuthorizationTest {
 
     private final VirtualTime time = new VirtualTime();
     private ClusterImage image = ClusterImage.EMPTY;
-    private final RequestAuthorizer rights = new RequestAuthorizer(
+    private final RequestAuthorizer authorizer = new RequestAuthorizer(
             new NodeSettings(
                     new KafkaConfigCatalog(),
                     Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")),
-            () -> image,
-            true,
+            AllApis.table(), new TopicLookup(() -> image, true),
             time.lane());
 
     /// Runs once, after the fetch handler's next look at the metadata.
@@ -127,7 +127,7 @@ class TopicIdAuthorizationTest {
             time.lane(),
             FetchMeter.NONE,
             1 << 20,
-            rights);
+            authorizer);
 
     @BeforeEach
     void createTopics() {
@@ -169,7 +169,8 @@ class TopicIdAuthorizationTest {
         tested.addAll(List.of("METADATA topics.topic_id v10", "METADATA topics.topic_id v11"));
         // When
         Set<String> onTheWire = new TreeSet<>();
-        for (ApiKeys api : AuthorizationTable.apis()) {
+        for (ApiAuthorization<?, ?> entry : AllApis.table().entries()) {
+ApiKeys api = entry.api();
             for (int version = api.oldestVersion(); version <= api.latestVersion(false); version++) {
                 for (String field : uuidFields(api.messageType.requestSchemas()[version], "")) {
                     String name = api + " " + field.substring(1);
@@ -276,7 +277,7 @@ class TopicIdAuthorizationTest {
                 .setTopics(List.of(new MetadataRequestTopic().setName("orders")));
         List<Boolean> mayCreate = new ArrayList<>();
         // When
-        rights.pass(
+        authorizer.pass(
                 new RecordedRequest(RecordedRequest.received(ApiKeys.METADATA, 12, data), new RecordedConnection()),
                 request -> mayCreate.add(((MetadataRequest) request.body()).allowAutoTopicCreation()));
         // Then
@@ -316,7 +317,7 @@ class TopicIdAuthorizationTest {
 
     private AbstractResponse send(ApiKeys api, int version, ApiMessage data) {
         return RecordedRequest.ask(
-                request -> rights.pass(
+                request -> authorizer.pass(
                         request,
                         api == ApiKeys.FETCH
                                 ? fetchHandler
@@ -349,7 +350,7 @@ class TopicIdAuthorizationTest {
         for (Command command : commands) delta.apply(command);
         ImageDelta changed = delta.at(image.appliedIndex() + commands.length);
         image = changed.after();
-        rights.onImage(changed);
+        authorizer.onImage(changed);
     }
 
     private void add(ResourceType type, String name, AclOperation operation, AclPermissionType permission) {

@@ -1,7 +1,7 @@
 package io.chronik.server.authorization.core;
 
 import static io.chronik.server.authorization.PermissionCheck.concat;
-import static io.chronik.server.authorization.core.RecordAuthorization.each;
+import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.Permission;
@@ -40,16 +40,16 @@ final class ConfigAuthorization {
         return Stream.of(
                 describe(),
                 alter(),
-                alterSome(),
-                ClusterAuthorization.needing(AclOperation.DESCRIBE_CONFIGS, ApiKeys.LIST_CONFIG_RESOURCES));
+                alterIncrementally(),
+                ApiAuthorization.of(ApiKeys.LIST_CONFIG_RESOURCES, PermissionCheck.onCluster(AclOperation.DESCRIBE_CONFIGS)));
     }
 
     /// Null for an unknown resource type, which the handler rejects.
-    private static @Nullable ResourcePermission ask(List<Permission> rights, byte type, String name) {
+    private static @Nullable ResourcePermission permissionFor(List<Permission> permissions, byte type, String name) {
         return switch (ConfigResource.Type.forId(type)) {
-            case TOPIC -> rights.get(0).on(name);
-            case GROUP -> rights.get(1).on(name);
-            case BROKER, BROKER_LOGGER, CLIENT_METRICS -> rights.get(2).onCluster();
+            case TOPIC -> permissions.get(0).on(name);
+            case GROUP -> permissions.get(1).on(name);
+            case BROKER, BROKER_LOGGER, CLIENT_METRICS -> permissions.get(2).onCluster();
             case UNKNOWN -> null;
         };
     }
@@ -60,12 +60,12 @@ final class ConfigAuthorization {
                 PermissionCheck.eachPart(
                         DESCRIBE,
                         DescribeConfigsRequestData::resources,
-                        (part, _) -> ask(DESCRIBE, part.resourceType(), part.resourceName()),
+                        (part, _) -> permissionFor(DESCRIBE, part.resourceType(), part.resourceName()),
                         false,
-                        (answer, refused) -> answer.setResults(concat(
-                                answer.results(),
-                                each(
-                                        refused,
+                        (response, rejections) -> response.setResults(concat(
+                                response.results(),
+                                toResponses(
+                                        rejections,
                                         (part, error) -> new DescribeConfigsResult()
                                                 .setErrorCode(error.code())
                                                 .setErrorMessage(error.message())
@@ -74,17 +74,16 @@ final class ConfigAuthorization {
     }
 
     private static ApiAuthorization<AlterConfigsRequestData, AlterConfigsResponseData> alter() {
-        return ApiAuthorization.changing(
-                ApiKeys.ALTER_CONFIGS,
+        return ApiAuthorization.administrative(ApiKeys.ALTER_CONFIGS, ClusterChanges.READER,
                 PermissionCheck.eachPart(
                         ALTER,
                         AlterConfigsRequestData::resources,
-                        (part, _) -> ask(ALTER, part.resourceType(), part.resourceName()),
+                        (part, _) -> permissionFor(ALTER, part.resourceType(), part.resourceName()),
                         false,
-                        (answer, refused) -> answer.setResponses(concat(
-                                answer.responses(),
-                                each(
-                                        refused,
+                        (response, rejections) -> response.setResponses(concat(
+                                response.responses(),
+                                toResponses(
+                                        rejections,
                                         (part, error) -> new AlterConfigsResponseData.AlterConfigsResourceResponse()
                                                 .setErrorCode(error.code())
                                                 .setErrorMessage(error.message())
@@ -93,18 +92,17 @@ final class ConfigAuthorization {
     }
 
     private static ApiAuthorization<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData>
-            alterSome() {
-        return ApiAuthorization.changing(
-                ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+            alterIncrementally() {
+        return ApiAuthorization.administrative(ApiKeys.INCREMENTAL_ALTER_CONFIGS, ClusterChanges.READER,
                 PermissionCheck.eachPart(
                         ALTER,
                         IncrementalAlterConfigsRequestData::resources,
-                        (part, _) -> ask(ALTER, part.resourceType(), part.resourceName()),
+                        (part, _) -> permissionFor(ALTER, part.resourceType(), part.resourceName()),
                         false,
-                        (answer, refused) -> answer.setResponses(concat(
-                                answer.responses(),
-                                each(
-                                        refused,
+                        (response, rejections) -> response.setResponses(concat(
+                                response.responses(),
+                                toResponses(
+                                        rejections,
                                         (part, error) ->
                                                 new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
                                                         .setErrorCode(error.code())

@@ -1,7 +1,7 @@
 package io.chronik.server.authorization.core;
 
 import static io.chronik.server.authorization.PermissionCheck.concat;
-import static io.chronik.server.authorization.core.RecordAuthorization.each;
+import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.ClientPermissions;
@@ -40,7 +40,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /// The permissions that group membership and group administration require. [OffsetAuthorization] covers committed
 /// offsets.
-final class GroupAuthorization {
+public final class GroupAuthorization {
     static final Permission READ = Permission.of(ResourceType.GROUP, AclOperation.READ);
     static final Permission DELETE = Permission.of(ResourceType.GROUP, AclOperation.DELETE);
     static final Permission DESCRIBE = Permission.of(ResourceType.GROUP, AclOperation.DESCRIBE);
@@ -48,7 +48,7 @@ final class GroupAuthorization {
 
     private GroupAuthorization() {}
 
-    static Stream<ApiAuthorization<?, ?>> all() {
+    public static Stream<ApiAuthorization<?, ?>> all() {
         return Stream.of(
                 member(ApiKeys.JOIN_GROUP, JoinGroupRequestData::groupId),
                 member(ApiKeys.HEARTBEAT, HeartbeatRequestData::groupId),
@@ -64,7 +64,7 @@ final class GroupAuthorization {
     private static <Q extends ApiMessage> ApiAuthorization<Q, ApiMessage> member(
             ApiKeys api, Function<Q, String> groupId) {
         return ApiAuthorization.of(
-                api, PermissionCheck.wholeRequest(READ, passage -> READ.on(groupId.apply(passage.data()))));
+                api, PermissionCheck.wholeRequest(READ, request -> READ.on(groupId.apply(request.data()))));
     }
 
     /// A request without a protocol type or name is invalid for every client, and the handler rejects it.
@@ -73,8 +73,8 @@ final class GroupAuthorization {
                 ApiKeys.SYNC_GROUP,
                 PermissionCheck.wholeRequest(
                         READ,
-                        passage -> ((SyncGroupRequest) passage.body()).areMandatoryProtocolTypeAndNamePresent()
-                                ? READ.on(passage.data().groupId())
+                        request -> ((SyncGroupRequest) request.body()).areMandatoryProtocolTypeAndNamePresent()
+                                ? READ.on(request.data().groupId())
                                 : null));
     }
 
@@ -83,15 +83,15 @@ final class GroupAuthorization {
         return ApiAuthorization.of(
                 ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                 PermissionCheck.wholeRequest(
-                        READ, passage -> READ.on(passage.data().groupId())),
+                        READ, request -> READ.on(request.data().groupId())),
                 // The coordinator authorizes the topics that match a regular expression.
-                new PermissionCheck<>(List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_REQUEST)), passage -> {
-                    List<String> subscribed = passage.data().subscribedTopicNames();
+                new PermissionCheck<>(List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_REQUEST)), request -> {
+                    List<String> subscribed = request.data().subscribedTopicNames();
                     if (subscribed == null) return;
                     boolean allowed = true;
                     for (String topic : subscribed)
-                        allowed &= passage.permissions().authorize(DESCRIBE_TOPIC.on(topic));
-                    if (!allowed) passage.reject(DESCRIBE_TOPIC.deniedError());
+                        allowed &= request.permissions().authorize(DESCRIBE_TOPIC.on(topic));
+                    if (!allowed) request.reject(DESCRIBE_TOPIC.deniedError());
                 }));
     }
 
@@ -100,8 +100,8 @@ final class GroupAuthorization {
                 ApiKeys.LIST_GROUPS,
                 PermissionCheck.filterResponse(
                         DESCRIBE.orOnCluster(AclOperation.DESCRIBE),
-                        (answer, may) -> answer.setGroups(answer.groups().stream()
-                                .filter(group -> may.test(group.groupId()))
+                        (response, allowed) -> response.setGroups(response.groups().stream()
+                                .filter(group -> allowed.test(group.groupId()))
                                 .toList())));
     }
 
@@ -112,14 +112,14 @@ final class GroupAuthorization {
                         DESCRIBE,
                         DescribeGroupsRequestData::groups,
                         groupId -> groupId,
-                        (DescribeGroupsResponseData answer, List<Rejected<String>> refused) -> answer.setGroups(
-                                concat(answer.groups(), each(refused, DescribeGroupsResponse::groupError)))),
-                new PermissionCheck<>(List.of(), passage -> {
-                    if (!passage.data().includeAuthorizedOperations()) return;
-                    passage.editResponse(answer -> answer.groups().stream()
+                        (DescribeGroupsResponseData response, List<Rejected<String>> rejections) -> response.setGroups(
+                                concat(response.groups(), toResponses(rejections, DescribeGroupsResponse::groupError)))),
+                new PermissionCheck<>(List.of(), request -> {
+                    if (!request.data().includeAuthorizedOperations()) return;
+                    request.editResponse(response -> response.groups().stream()
                             .filter(group -> group.errorCode() == Errors.NONE.code())
                             .forEach(group -> group.setAuthorizedOperations(
-                                    GrantedOperations.of(passage.permissions(), ResourceType.GROUP, group.groupId()))));
+                                    GrantedOperations.of(request.permissions(), ResourceType.GROUP, group.groupId()))));
                 }));
     }
 
@@ -131,55 +131,54 @@ final class GroupAuthorization {
                         DESCRIBE,
                         ConsumerGroupDescribeRequestData::groupIds,
                         groupId -> groupId,
-                        (ConsumerGroupDescribeResponseData answer, List<Rejected<String>> refused) ->
-                                answer.setGroups(concat(
-                                        answer.groups(),
-                                        each(
-                                                refused,
+                        (ConsumerGroupDescribeResponseData response, List<Rejected<String>> rejections) ->
+                                response.setGroups(concat(
+                                        response.groups(),
+                                        toResponses(
+                                                rejections,
                                                 (groupId, error) ->
                                                         new ConsumerGroupDescribeResponseData.DescribedGroup()
                                                                 .setGroupId(groupId)
                                                                 .setErrorCode(error.code()))))),
                 new PermissionCheck<>(
                         List.of(new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_PART)),
-                        passage -> passage.editResponse(answer -> {
-                            boolean operations = passage.data().includeAuthorizedOperations();
-                            answer.setGroups(answer.groups().stream()
-                                    .map(group -> shown(group, operations, passage.permissions()))
+                        request -> request.editResponse(response -> {
+                            boolean operations = request.data().includeAuthorizedOperations();
+                            response.setGroups(response.groups().stream()
+                                    .map(group -> shown(group, operations, request.permissions()))
                                     .toList());
                         })));
     }
 
     /// A group is not described at all if it is assigned a topic that the client may not describe.
     private static ConsumerGroupDescribeResponseData.DescribedGroup shown(
-            ConsumerGroupDescribeResponseData.DescribedGroup group, boolean operations, ClientPermissions access) {
+            ConsumerGroupDescribeResponseData.DescribedGroup group, boolean operations, ClientPermissions permissions) {
         Set<String> topics = new HashSet<>();
         for (var member : group.members()) {
             member.assignment().topicPartitions().forEach(topic -> topics.add(topic.topicName()));
             member.targetAssignment().topicPartitions().forEach(topic -> topics.add(topic.topicName()));
         }
-        if (!topics.stream().allMatch(topic -> access.isAllowed(DESCRIBE_TOPIC.on(topic))))
+        if (!topics.stream().allMatch(topic -> permissions.isAllowed(DESCRIBE_TOPIC.on(topic))))
             return new ConsumerGroupDescribeResponseData.DescribedGroup()
                     .setGroupId(group.groupId())
                     .setErrorCode(DESCRIBE_TOPIC.deniedError().code())
                     .setErrorMessage("The group reads topics that the client is not authorized to describe.");
         if (operations && group.errorCode() == Errors.NONE.code())
-            group.setAuthorizedOperations(GrantedOperations.of(access, ResourceType.GROUP, group.groupId()));
+            group.setAuthorizedOperations(GrantedOperations.of(permissions, ResourceType.GROUP, group.groupId()));
         return group;
     }
 
     private static ApiAuthorization<DeleteGroupsRequestData, DeleteGroupsResponseData> delete() {
-        return ApiAuthorization.changing(
-                ApiKeys.DELETE_GROUPS,
+        return ApiAuthorization.administrative(ApiKeys.DELETE_GROUPS, GroupChanges.READER,
                 PermissionCheck.eachPart(
                         DELETE,
                         DeleteGroupsRequestData::groupsNames,
                         groupId -> groupId,
-                        (DeleteGroupsResponseData answer, List<Rejected<String>> refused) -> refused.stream()
+                        (DeleteGroupsResponseData response, List<Rejected<String>> rejections) -> rejections.stream()
                                 .distinct()
-                                .forEach(one -> answer.results()
+                                .forEach(rejection -> response.results()
                                         .add(new DeletableGroupResult()
-                                                .setGroupId(one.part())
-                                                .setErrorCode(one.error().code())))));
+                                                .setGroupId(rejection.part())
+                                                .setErrorCode(rejection.error().code())))));
     }
 }

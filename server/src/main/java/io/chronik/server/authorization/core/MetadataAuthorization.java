@@ -46,68 +46,68 @@ final class MetadataAuthorization {
     private MetadataAuthorization() {}
 
     static Stream<ApiAuthorization<?, ?>> all() {
-        return Stream.of(metadata(), topicPartitions(), cluster());
+        return Stream.of(metadata().withChanges(TopicChanges.READER), topicPartitions(), cluster());
     }
 
     private static ApiAuthorization<MetadataRequestData, MetadataResponseData> metadata() {
-        List<Requirement> needs = List.of(
+        List<Requirement> requirements = List.of(
                 new Requirement(DESCRIBE, WhenDenied.REJECT_PART),
                 new Requirement(CREATE, WhenDenied.REJECT_PART),
                 SHOWS_OPERATIONS);
-        return ApiAuthorization.of(ApiKeys.METADATA, new PermissionCheck<>(needs, passage -> {
-            if (((MetadataRequest) passage.body()).isAllTopics())
-                passage.editResponse(answer ->
-                        answer.topics().removeIf(topic -> !passage.permissions().isAllowed(DESCRIBE.on(topic.name()))));
-            else narrow(passage, passage.data().topics());
-            passage.editResponse(answer -> {
-                if (asksForCluster(passage.data()))
-                    answer.setClusterAuthorizedOperations(GrantedOperations.ofCluster(passage.permissions()));
-                if (!passage.data().includeTopicAuthorizedOperations()) return;
-                for (MetadataResponseTopic topic : answer.topics())
+        return ApiAuthorization.of(ApiKeys.METADATA, new PermissionCheck<>(requirements, request -> {
+            if (((MetadataRequest) request.body()).isAllTopics())
+                request.editResponse(response ->
+                        response.topics().removeIf(topic -> !request.permissions().isAllowed(DESCRIBE.on(topic.name()))));
+            else checkTopics(request, request.data().topics());
+            request.editResponse(response -> {
+                if (asksForCluster(request.data()))
+                    response.setClusterAuthorizedOperations(GrantedOperations.ofCluster(request.permissions()));
+                if (!request.data().includeTopicAuthorizedOperations()) return;
+                for (MetadataResponseTopic topic : response.topics())
                     if (topic.topicAuthorizedOperations() != MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED)
                         topic.setTopicAuthorizedOperations(
-                                GrantedOperations.of(passage.permissions(), ResourceType.TOPIC, topic.name()));
+                                GrantedOperations.of(request.permissions(), ResourceType.TOPIC, topic.name()));
             });
         }));
     }
 
-    private static boolean asksForCluster(MetadataRequestData asked) {
-        return asked.includeClusterAuthorizedOperations();
+    private static boolean asksForCluster(MetadataRequestData data) {
+        return data.includeClusterAuthorizedOperations();
     }
 
-    private static void narrow(
-            AuthorizedRequest<MetadataRequestData, MetadataResponseData> passage,
+    private static void checkTopics(
+            AuthorizedRequest<MetadataRequestData, MetadataResponseData> request,
             Collection<MetadataRequestTopic> topics) {
         Set<String> toCreate = new HashSet<>(0);
-        List<Rejected<MetadataRequestTopic>> refused =
-                PermissionCheck.removeFailing(topics, (topic, _) -> check(topic, passage, toCreate), passage);
+        List<Rejected<MetadataRequestTopic>> rejections =
+                PermissionCheck.removeFailing(topics, (topic, _) -> check(topic, request, toCreate), request);
         // Otherwise the handler would create a topic that is deleted after this check, without CREATE.
-        if (toCreate.isEmpty()) passage.data().setAllowAutoTopicCreation(false);
-        if (refused.isEmpty()) return;
-        passage.restoreOnFailure(() -> refused.forEach(one -> topics.add(one.part())));
+        if (toCreate.isEmpty()) request.data().setAllowAutoTopicCreation(false);
+        if (rejections.isEmpty()) return;
+        request.restoreOnFailure(() -> rejections.forEach(rejection -> topics.add(rejection.part())));
         // In version 0, an empty list means all topics.
-        boolean asksForAll = topics.isEmpty() && passage.version() == 0;
-        passage.editResponse(answer -> {
-            if (asksForAll) answer.topics().clear();
-            refused.stream().distinct().forEach(one -> answer.topics().add(rejected(one.part(), one.error())));
+        boolean asksForAll = topics.isEmpty() && request.version() == 0;
+        request.editResponse(response -> {
+            if (asksForAll) response.topics().clear();
+            rejections.stream().distinct().forEach(rejection -> response.topics().add(rejected(rejection.part(), rejection.error())));
         });
     }
 
     /// Adds the topic to `toCreate` when the request is allowed to create it, and will.
     private static Errors check(
-            MetadataRequestTopic topic, AuthorizedRequest<MetadataRequestData, ?> passage, Set<String> toCreate) {
+            MetadataRequestTopic topic, AuthorizedRequest<MetadataRequestData, ?> request, Set<String> toCreate) {
         // An id in a version without ids, or neither a name nor an id: the handler rejects the whole request.
         if (!topic.topicId().equals(Uuid.ZERO_UUID))
-            return passage.version() < FIRST_METADATA_BY_ID
+            return request.version() < FIRST_METADATA_BY_ID
                     ? Errors.NONE
-                    : passage.checkTopic(DESCRIBE, true, "", topic.topicId());
+                    : request.checkTopic(DESCRIBE, true, "", topic.topicId());
         String name = topic.name();
         if (name == null) return Errors.NONE;
-        Errors error = passage.check(DESCRIBE.on(name));
-        TopicLookup ground = passage.topics();
-        boolean creates = ground.autoCreate() && passage.data().allowAutoTopicCreation();
-        if (error != Errors.NONE || !creates || ground.hasTopic(name) || !Topic.isValid(name)) return error;
-        error = passage.check(CREATE.on(name));
+        Errors error = request.check(DESCRIBE.on(name));
+        TopicLookup topics = request.topics();
+        boolean creates = topics.autoCreate() && request.data().allowAutoTopicCreation();
+        if (error != Errors.NONE || !creates || topics.hasTopic(name) || !Topic.isValid(name)) return error;
+        error = request.check(CREATE.on(name));
         if (error == Errors.NONE) toCreate.add(name);
         return error;
     }
@@ -122,22 +122,22 @@ final class MetadataAuthorization {
 
     private static ApiAuthorization<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData>
             topicPartitions() {
-        List<Requirement> needs = List.of(new Requirement(DESCRIBE, WhenDenied.REJECT_PART));
-        return ApiAuthorization.of(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new PermissionCheck<>(needs, passage -> {
-            List<TopicRequest> topics = passage.data().topics();
-            if (topics.isEmpty()) nameAll(passage);
-            else if (isCursorAmong(topics, passage.data())) refuseSome(passage, topics);
-            passage.editResponse(answer -> answer.topics().stream()
+        List<Requirement> requirements = List.of(new Requirement(DESCRIBE, WhenDenied.REJECT_PART));
+        return ApiAuthorization.of(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new PermissionCheck<>(requirements, request -> {
+            List<TopicRequest> topics = request.data().topics();
+            if (topics.isEmpty()) listVisibleTopics(request);
+            else if (isCursorAmong(topics, request.data())) rejectDenied(request, topics);
+            request.editResponse(response -> response.topics().stream()
                     .filter(topic ->
                             topic.topicAuthorizedOperations() != MetadataResponse.AUTHORIZED_OPERATIONS_OMITTED)
                     .forEach(topic -> topic.setTopicAuthorizedOperations(
-                            GrantedOperations.of(passage.permissions(), ResourceType.TOPIC, topic.name()))));
+                            GrantedOperations.of(request.permissions(), ResourceType.TOPIC, topic.name()))));
         }));
     }
 
     /// If not, the request is invalid and its handler rejects it.
-    private static boolean isCursorAmong(List<TopicRequest> topics, DescribeTopicPartitionsRequestData asked) {
-        var cursor = asked.cursor();
+    private static boolean isCursorAmong(List<TopicRequest> topics, DescribeTopicPartitionsRequestData data) {
+        var cursor = data.cursor();
         return cursor == null
                 || (cursor.partitionIndex() >= 0
                         && topics.stream().anyMatch(topic -> topic.name().equals(cursor.topicName())));
@@ -145,56 +145,56 @@ final class MetadataAuthorization {
 
     /// Turns a request for all topics into one for the topics that the client may describe. That keeps pages full,
     /// and keeps the names of other topics out of the cursor.
-    private static void nameAll(
-            AuthorizedRequest<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> passage) {
-        var cursor = passage.data().cursor();
+    private static void listVisibleTopics(
+            AuthorizedRequest<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> request) {
+        var cursor = request.data().cursor();
         if (cursor != null && cursor.partitionIndex() < 0) return;
-        List<TopicRequest> topics = passage.data().topics();
-        for (String name : passage.topics().image().get().topicsByName().keySet()) {
+        List<TopicRequest> topics = request.data().topics();
+        for (String name : request.topics().image().get().topicsByName().keySet()) {
             boolean behind = cursor == null || name.compareTo(cursor.topicName()) >= 0;
-            if (behind && passage.permissions().isAllowed(DESCRIBE.on(name)))
+            if (behind && request.permissions().isAllowed(DESCRIBE.on(name)))
                 topics.add(new TopicRequest().setName(name));
         }
-        if (topics.isEmpty()) passage.skipHandler();
-        else if (!isCursorAmong(topics, passage.data())) passage.data().setCursor(null);
+        if (topics.isEmpty()) request.skipHandler();
+        else if (!isCursorAmong(topics, request.data())) request.data().setCursor(null);
     }
 
-    private static void refuseSome(
-            AuthorizedRequest<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> passage,
+    private static void rejectDenied(
+            AuthorizedRequest<DescribeTopicPartitionsRequestData, DescribeTopicPartitionsResponseData> request,
             List<TopicRequest> topics) {
-        List<Rejected<TopicRequest>> refused =
-                PermissionCheck.removeDenied(topics, (topic, _) -> DESCRIBE.on(topic.name()), passage);
-        if (refused.isEmpty()) return;
-        var cursor = passage.data().cursor();
-        passage.restoreOnFailure(() -> {
-            refused.forEach(one -> topics.add(one.part()));
-            passage.data().setCursor(cursor);
+        List<Rejected<TopicRequest>> rejections =
+                PermissionCheck.removeDenied(topics, (topic, _) -> DESCRIBE.on(topic.name()), request);
+        if (rejections.isEmpty()) return;
+        var cursor = request.data().cursor();
+        request.restoreOnFailure(() -> {
+            rejections.forEach(rejection -> topics.add(rejection.part()));
+            request.data().setCursor(cursor);
         });
-        if (topics.isEmpty()) passage.skipHandler();
-        else if (cursor != null && !isCursorAmong(topics, passage.data())) {
+        if (topics.isEmpty()) request.skipHandler();
+        else if (cursor != null && !isCursorAmong(topics, request.data())) {
             // The cursor points to a topic that is now denied, so the page starts after it.
             topics.removeIf(topic -> topic.name().compareTo(cursor.topicName()) < 0);
-            passage.data().setCursor(null);
-            if (topics.isEmpty()) passage.skipHandler();
+            request.data().setCursor(null);
+            if (topics.isEmpty()) request.skipHandler();
         }
         Set<String> names = new HashSet<>();
-        passage.editResponse(answer -> refused.forEach(one -> {
-            if (names.add(one.part().name()))
-                answer.topics()
+        request.editResponse(response -> rejections.forEach(rejection -> {
+            if (names.add(rejection.part().name()))
+                response.topics()
                         .add(new DescribeTopicPartitionsResponseTopic()
-                                .setErrorCode(one.error().code())
-                                .setName(one.part().name()));
+                                .setErrorCode(rejection.error().code())
+                                .setName(rejection.part().name()));
         }));
     }
 
     private static ApiAuthorization<DescribeClusterRequestData, DescribeClusterResponseData> cluster() {
         return ApiAuthorization.of(
-                ApiKeys.DESCRIBE_CLUSTER, new PermissionCheck<>(List.of(SHOWS_OPERATIONS), passage -> {
-                    if (passage.data().includeClusterAuthorizedOperations())
-                        passage.editResponse(answer -> {
-                            if (answer.errorCode() == Errors.NONE.code())
-                                answer.setClusterAuthorizedOperations(
-                                        GrantedOperations.ofCluster(passage.permissions()));
+                ApiKeys.DESCRIBE_CLUSTER, new PermissionCheck<>(List.of(SHOWS_OPERATIONS), request -> {
+                    if (request.data().includeClusterAuthorizedOperations())
+                        request.editResponse(response -> {
+                            if (response.errorCode() == Errors.NONE.code())
+                                response.setClusterAuthorizedOperations(
+                                        GrantedOperations.ofCluster(request.permissions()));
                         });
                 }));
     }

@@ -1,7 +1,7 @@
 package io.chronik.server.authorization.core;
 
 import static io.chronik.server.authorization.PermissionCheck.concat;
-import static io.chronik.server.authorization.core.RecordAuthorization.each;
+import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizedRequest;
@@ -13,6 +13,12 @@ import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
+import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -45,15 +51,16 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /// The permissions that committing, fetching and deleting offsets require. A client sees the offsets of only those
 /// topics that it may describe.
-final class OffsetAuthorization {
+public final class OffsetAuthorization {
     private static final short FIRST_WITH_GROUPS = 8;
+    private static final Permission WRITE_TRANSACTION = Permission.of(ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE);
     private static final Permission READ_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.READ);
     private static final Permission DESCRIBE_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
 
     private OffsetAuthorization() {}
 
-    static Stream<ApiAuthorization<?, ?>> all() {
-        return Stream.of(commit(), fetch(), delete());
+    public static Stream<ApiAuthorization<?, ?>> all() {
+        return Stream.of(commit().withChanges(GroupChanges.READER), commitInTransaction(), fetch(), delete());
     }
 
     private static ApiAuthorization<OffsetCommitRequestData, OffsetCommitResponseData> commit() {
@@ -61,18 +68,18 @@ final class OffsetAuthorization {
                 ApiKeys.OFFSET_COMMIT,
                 PermissionCheck.wholeRequest(
                         GroupAuthorization.READ,
-                        passage -> GroupAuthorization.READ.on(passage.data().groupId())),
+                        request -> GroupAuthorization.READ.on(request.data().groupId())),
                 PermissionCheck.eachPartChecked(
                         List.of(READ_TOPIC),
                         OffsetCommitRequestData::topics,
-                        (topic, passage) -> passage.checkTopic(
+                        (topic, request) -> request.checkTopic(
                                 READ_TOPIC,
-                                OffsetCommitResponse.useTopicIds(passage.version()),
+                                OffsetCommitResponse.useTopicIds(request.version()),
                                 topic.name(),
                                 topic.topicId()),
                         false,
-                        (answer, refused) -> answer.setTopics(
-                                concat(each(refused, OffsetAuthorization::rejectedTopic), answer.topics()))));
+                        (response, rejections) -> response.setTopics(
+                                concat(toResponses(rejections, OffsetAuthorization::rejectedTopic), response.topics()))));
     }
 
     private static OffsetCommitResponseTopic rejectedTopic(OffsetCommitRequestTopic topic, Errors error) {
@@ -86,23 +93,54 @@ final class OffsetAuthorization {
                         .toList());
     }
 
+    private static ApiAuthorization<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> commitInTransaction() {
+        return ApiAuthorization.of(
+                ApiKeys.TXN_OFFSET_COMMIT,
+                PermissionCheck.wholeRequest(
+                        WRITE_TRANSACTION, request -> WRITE_TRANSACTION.on(request.data().transactionalId())),
+                PermissionCheck.wholeRequest(
+                        GroupAuthorization.READ,
+                        request -> GroupAuthorization.READ.on(request.data().groupId())),
+                PermissionCheck.eachPartChecked(
+                        List.of(READ_TOPIC),
+                        TxnOffsetCommitRequestData::topics,
+                        (topic, request) -> request.checkTopic(
+                                READ_TOPIC,
+                                TxnOffsetCommitResponse.useTopicIds(request.version()),
+                                topic.name(),
+                                topic.topicId()),
+                        false,
+                        (response, rejections) -> response.setTopics(
+                                concat(toResponses(rejections, OffsetAuthorization::rejectedTxnTopic), response.topics()))));
+    }
+
+    private static TxnOffsetCommitResponseTopic rejectedTxnTopic(TxnOffsetCommitRequestTopic topic, Errors error) {
+        return new TxnOffsetCommitResponseTopic()
+                .setName(topic.name())
+                .setTopicId(topic.topicId())
+                .setPartitions(topic.partitions().stream()
+                        .map(partition -> new TxnOffsetCommitResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setErrorCode(error.code()))
+                        .toList());
+    }
+
     /// A group-level error applies to the whole request, so no topics are added to such a response.
     private static ApiAuthorization<OffsetDeleteRequestData, OffsetDeleteResponseData> delete() {
-        return ApiAuthorization.changing(
-                ApiKeys.OFFSET_DELETE,
+        return ApiAuthorization.administrative(ApiKeys.OFFSET_DELETE, GroupChanges.READER,
                 PermissionCheck.wholeRequest(
                         GroupAuthorization.DELETE,
-                        passage -> GroupAuthorization.DELETE.on(passage.data().groupId())),
+                        request -> GroupAuthorization.DELETE.on(request.data().groupId())),
                 PermissionCheck.eachPart(
                         List.of(READ_TOPIC),
                         OffsetDeleteRequestData::topics,
                         (topic, _) -> READ_TOPIC.on(topic.name()),
                         true,
-                        (answer, refused) -> {
-                            if (answer.errorCode() != Errors.NONE.code()) return;
-                            answer.topics()
-                                    .addAll(each(
-                                            refused,
+                        (response, rejections) -> {
+                            if (response.errorCode() != Errors.NONE.code()) return;
+                            response.topics()
+                                    .addAll(toResponses(
+                                            rejections,
                                             (topic, error) -> new OffsetDeleteResponseTopic()
                                                     .setName(topic.name())
                                                     .setPartitions(new OffsetDeleteResponsePartitionCollection(
@@ -117,39 +155,39 @@ final class OffsetAuthorization {
     }
 
     private static ApiAuthorization<OffsetFetchRequestData, OffsetFetchResponseData> fetch() {
-        List<Requirement> needs = List.of(
+        List<Requirement> requirements = List.of(
                 new Requirement(GroupAuthorization.DESCRIBE, WhenDenied.REJECT_PART),
                 new Requirement(DESCRIBE_TOPIC, WhenDenied.REJECT_PART));
-        return ApiAuthorization.of(ApiKeys.OFFSET_FETCH, new PermissionCheck<>(needs, passage -> {
-            if (passage.version() < FIRST_WITH_GROUPS) fetchOfOne(passage);
-            else fetchOfMany(passage);
+        return ApiAuthorization.of(ApiKeys.OFFSET_FETCH, new PermissionCheck<>(requirements, request -> {
+            if (request.version() < FIRST_WITH_GROUPS) checkSingleGroup(request);
+            else checkGroups(request);
         }));
     }
 
     /// Up to version 7, a request names a single group.
-    private static void fetchOfOne(AuthorizedRequest<OffsetFetchRequestData, OffsetFetchResponseData> passage) {
-        if (!passage.permissions()
-                .authorize(GroupAuthorization.DESCRIBE.on(passage.data().groupId()))) {
-            passage.reject(GroupAuthorization.DESCRIBE.deniedError());
+    private static void checkSingleGroup(AuthorizedRequest<OffsetFetchRequestData, OffsetFetchResponseData> request) {
+        if (!request.permissions()
+                .authorize(GroupAuthorization.DESCRIBE.on(request.data().groupId()))) {
+            request.reject(GroupAuthorization.DESCRIBE.deniedError());
             return;
         }
-        List<OffsetFetchRequestTopic> topics = passage.data().topics();
+        List<OffsetFetchRequestTopic> topics = request.data().topics();
         if (topics == null) {
-            passage.editResponse(answer -> answer.setTopics(answer.topics().stream()
-                    .filter(topic -> passage.permissions().isAllowed(DESCRIBE_TOPIC.on(topic.name())))
+            request.editResponse(response -> response.setTopics(response.topics().stream()
+                    .filter(topic -> request.permissions().isAllowed(DESCRIBE_TOPIC.on(topic.name())))
                     .toList()));
             return;
         }
-        List<Rejected<OffsetFetchRequestTopic>> refused =
-                PermissionCheck.removeDenied(topics, (topic, _) -> DESCRIBE_TOPIC.on(topic.name()), passage);
-        if (refused.isEmpty()) return;
-        passage.restoreOnFailure(() -> refused.forEach(one -> topics.add(one.part())));
-        passage.editResponse(answer -> {
-            if (answer.errorCode() != Errors.NONE.code()) return;
-            answer.setTopics(concat(
-                    answer.topics(),
-                    each(
-                            refused,
+        List<Rejected<OffsetFetchRequestTopic>> rejections =
+                PermissionCheck.removeDenied(topics, (topic, _) -> DESCRIBE_TOPIC.on(topic.name()), request);
+        if (rejections.isEmpty()) return;
+        request.restoreOnFailure(() -> rejections.forEach(rejection -> topics.add(rejection.part())));
+        request.editResponse(response -> {
+            if (response.errorCode() != Errors.NONE.code()) return;
+            response.setTopics(concat(
+                    response.topics(),
+                    toResponses(
+                            rejections,
                             (topic, error) -> new OffsetFetchResponseTopic()
                                     .setName(topic.name())
                                     .setPartitions(topic.partitionIndexes().stream()
@@ -161,46 +199,46 @@ final class OffsetAuthorization {
         });
     }
 
-    private static void fetchOfMany(AuthorizedRequest<OffsetFetchRequestData, OffsetFetchResponseData> passage) {
-        List<OffsetFetchRequestGroup> groups = passage.data().groups();
-        List<Rejected<OffsetFetchRequestGroup>> refused = PermissionCheck.removeDenied(
-                groups, (group, _) -> GroupAuthorization.DESCRIBE.on(group.groupId()), passage);
+    private static void checkGroups(AuthorizedRequest<OffsetFetchRequestData, OffsetFetchResponseData> request) {
+        List<OffsetFetchRequestGroup> groups = request.data().groups();
+        List<Rejected<OffsetFetchRequestGroup>> rejections = PermissionCheck.removeDenied(
+                groups, (group, _) -> GroupAuthorization.DESCRIBE.on(group.groupId()), request);
         // Indexed by position among the remaining groups, because a request can name a group twice.
         List<BiConsumer<OffsetFetchResponseGroup, ClientPermissions>> changes = new ArrayList<>();
-        for (OffsetFetchRequestGroup group : groups) changes.add(ofGroup(group, passage));
-        passage.editResponse(answer -> {
-            for (int i = 0; i < changes.size() && i < answer.groups().size(); i++)
-                changes.get(i).accept(answer.groups().get(i), passage.permissions());
+        for (OffsetFetchRequestGroup group : groups) changes.add(checkTopics(group, request));
+        request.editResponse(response -> {
+            for (int i = 0; i < changes.size() && i < response.groups().size(); i++)
+                changes.get(i).accept(response.groups().get(i), request.permissions());
         });
-        if (refused.isEmpty()) return;
-        passage.restoreOnFailure(() -> refused.forEach(one -> groups.add(one.part())));
-        if (groups.isEmpty()) passage.skipHandler();
-        passage.editResponse(answer -> answer.setGroups(concat(
-                answer.groups(),
-                each(refused, (group, error) -> OffsetFetchResponse.groupError(group, error, passage.version())))));
+        if (rejections.isEmpty()) return;
+        request.restoreOnFailure(() -> rejections.forEach(rejection -> groups.add(rejection.part())));
+        if (groups.isEmpty()) request.skipHandler();
+        request.editResponse(response -> response.setGroups(concat(
+                response.groups(),
+                toResponses(rejections, (group, error) -> OffsetFetchResponse.groupError(group, error, request.version())))));
     }
 
-    private static BiConsumer<OffsetFetchResponseGroup, ClientPermissions> ofGroup(
-            OffsetFetchRequestGroup group, AuthorizedRequest<OffsetFetchRequestData, OffsetFetchResponseData> passage) {
+    private static BiConsumer<OffsetFetchResponseGroup, ClientPermissions> checkTopics(
+            OffsetFetchRequestGroup group, AuthorizedRequest<OffsetFetchRequestData, OffsetFetchResponseData> request) {
         if (group.topics() == null)
-            return (answer, access) -> answer.setTopics(answer.topics().stream()
+            return (response, permissions) -> response.setTopics(response.topics().stream()
                     .filter(topic -> {
                         String name =
-                                topic.name().isEmpty() ? passage.topics().topicName(topic.topicId()) : topic.name();
-                        return name != null && access.isAllowed(DESCRIBE_TOPIC.on(name));
+                                topic.name().isEmpty() ? request.topics().topicName(topic.topicId()) : topic.name();
+                        return name != null && permissions.isAllowed(DESCRIBE_TOPIC.on(name));
                     })
                     .toList());
         List<OffsetFetchRequestTopics> topics = group.topics();
-        boolean byId = OffsetFetchRequest.useTopicIds(passage.version());
-        List<Rejected<OffsetFetchRequestTopics>> refused = PermissionCheck.removeFailing(
-                topics, (topic, _) -> passage.checkTopic(DESCRIBE_TOPIC, byId, topic.name(), topic.topicId()), passage);
-        if (!refused.isEmpty()) passage.restoreOnFailure(() -> refused.forEach(one -> topics.add(one.part())));
-        return (answer, _) -> {
-            if (refused.isEmpty() || answer.errorCode() != Errors.NONE.code()) return;
-            answer.setTopics(concat(
-                    answer.topics(),
-                    each(
-                            refused,
+        boolean byId = OffsetFetchRequest.useTopicIds(request.version());
+        List<Rejected<OffsetFetchRequestTopics>> rejections = PermissionCheck.removeFailing(
+                topics, (topic, _) -> request.checkTopic(DESCRIBE_TOPIC, byId, topic.name(), topic.topicId()), request);
+        if (!rejections.isEmpty()) request.restoreOnFailure(() -> rejections.forEach(rejection -> topics.add(rejection.part())));
+        return (response, _) -> {
+            if (rejections.isEmpty() || response.errorCode() != Errors.NONE.code()) return;
+            response.setTopics(concat(
+                    response.topics(),
+                    toResponses(
+                            rejections,
                             (topic, error) -> new OffsetFetchResponseTopics()
                                     .setName(topic.name())
                                     .setTopicId(topic.topicId())

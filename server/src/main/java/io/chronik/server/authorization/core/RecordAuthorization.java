@@ -1,6 +1,7 @@
 package io.chronik.server.authorization.core;
 
 import static io.chronik.server.authorization.PermissionCheck.concat;
+import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.Permission;
@@ -65,27 +66,27 @@ final class RecordAuthorization {
     private static ApiAuthorization<ProduceRequestData, ProduceResponseData> produce() {
         return ApiAuthorization.of(
                 ApiKeys.PRODUCE,
-                PermissionCheck.wholeRequest(WRITE_TRANSACTION, passage -> {
-                    String transaction = passage.data().transactionalId();
-                    return transaction == null || !RequestUtils.hasTransactionalRecords((ProduceRequest) passage.body())
+                PermissionCheck.wholeRequest(WRITE_TRANSACTION, request -> {
+                    String transaction = request.data().transactionalId();
+                    return transaction == null || !RequestUtils.hasTransactionalRecords((ProduceRequest) request.body())
                             ? null
                             : WRITE_TRANSACTION.on(transaction);
                 }),
                 PermissionCheck.eachPartChecked(
                         List.of(WRITE),
                         ProduceRequestData::topicData,
-                        (topic, passage) -> passage.checkTopic(
-                                WRITE, passage.version() >= FIRST_PRODUCE_BY_ID, topic.name(), topic.topicId()),
+                        (topic, request) -> request.checkTopic(
+                                WRITE, request.version() >= FIRST_PRODUCE_BY_ID, topic.name(), topic.topicId()),
                         false,
-                        (answer, refused) -> refused.forEach(one -> answer.responses()
+                        (response, rejections) -> rejections.forEach(rejection -> response.responses()
                                 .add(new TopicProduceResponse()
-                                        .setName(one.part().name())
-                                        .setTopicId(one.part().topicId())
-                                        .setPartitionResponses(one.part().partitionData().stream()
+                                        .setName(rejection.part().name())
+                                        .setTopicId(rejection.part().topicId())
+                                        .setPartitionResponses(rejection.part().partitionData().stream()
                                                 .map(partition -> new PartitionProduceResponse()
                                                         .setIndex(partition.index())
                                                         .setErrorCode(
-                                                                one.error().code())
+                                                                rejection.error().code())
                                                         .setBaseOffset(ProduceResponse.INVALID_OFFSET))
                                                 .toList())))));
     }
@@ -104,11 +105,11 @@ final class RecordAuthorization {
                         DESCRIBE,
                         ListOffsetsRequestData::topics,
                         ListOffsetsTopic::name,
-                        (ListOffsetsResponseData answer, List<Rejected<ListOffsetsTopic>> refused) ->
-                                answer.setTopics(concat(
-                                        answer.topics(),
-                                        each(
-                                                refused,
+                        (ListOffsetsResponseData response, List<Rejected<ListOffsetsTopic>> rejections) ->
+                                response.setTopics(concat(
+                                        response.topics(),
+                                        toResponses(
+                                                rejections,
                                                 (topic, error) -> new ListOffsetsTopicResponse()
                                                         .setName(topic.name())
                                                         .setPartitions(topic.partitions().stream()
@@ -125,10 +126,10 @@ final class RecordAuthorization {
                         DESCRIBE.orOnCluster(AclOperation.CLUSTER_ACTION),
                         OffsetForLeaderEpochRequestData::topics,
                         OffsetForLeaderTopic::topic,
-                        (OffsetForLeaderEpochResponseData answer, List<Rejected<OffsetForLeaderTopic>> refused) ->
-                                answer.topics()
-                                        .addAll(each(
-                                                refused,
+                        (OffsetForLeaderEpochResponseData response, List<Rejected<OffsetForLeaderTopic>> rejections) ->
+                                response.topics()
+                                        .addAll(toResponses(
+                                                rejections,
                                                 (topic, error) -> new OffsetForLeaderTopicResult()
                                                         .setTopic(topic.topic())
                                                         .setPartitions(topic.partitions().stream()
@@ -139,16 +140,15 @@ final class RecordAuthorization {
     }
 
     private static ApiAuthorization<?, ?> deleteRecords() {
-        return ApiAuthorization.changing(
-                ApiKeys.DELETE_RECORDS,
+        return ApiAuthorization.administrative(ApiKeys.DELETE_RECORDS, TopicChanges.READER,
                 PermissionCheck.eachPart(
                         DELETE,
                         DeleteRecordsRequestData::topics,
                         DeleteRecordsTopic::name,
-                        (DeleteRecordsResponseData answer, List<Rejected<DeleteRecordsTopic>> refused) ->
-                                answer.topics()
-                                        .addAll(each(
-                                                refused,
+                        (DeleteRecordsResponseData response, List<Rejected<DeleteRecordsTopic>> rejections) ->
+                                response.topics()
+                                        .addAll(toResponses(
+                                                rejections,
                                                 (topic, error) -> new DeleteRecordsTopicResult()
                                                         .setName(topic.name())
                                                         .setPartitions(new DeleteRecordsPartitionResultCollection(
@@ -172,11 +172,11 @@ final class RecordAuthorization {
                         READ,
                         DescribeProducersRequestData::topics,
                         (TopicRequest topic) -> Topic.isValid(topic.name()) ? topic.name() : null,
-                        (DescribeProducersResponseData answer, List<Rejected<TopicRequest>> refused) ->
-                                answer.setTopics(concat(
-                                        answer.topics(),
-                                        each(
-                                                refused,
+                        (DescribeProducersResponseData response, List<Rejected<TopicRequest>> rejections) ->
+                                response.setTopics(concat(
+                                        response.topics(),
+                                        toResponses(
+                                                rejections,
                                                 (topic, error) -> new TopicResponse()
                                                         .setName(topic.name())
                                                         .setPartitions(topic.partitionIndexes().stream()
@@ -187,9 +187,4 @@ final class RecordAuthorization {
                                                                 .toList()))))));
     }
 
-    static <P, R> List<R> each(List<Rejected<P>> refused, BiFunction<P, Errors, R> answer) {
-        return refused.stream()
-                .map(one -> answer.apply(one.part(), one.error()))
-                .toList();
-    }
 }

@@ -1,7 +1,7 @@
 package io.chronik.server.authorization.core;
 
 import static io.chronik.server.authorization.PermissionCheck.concat;
-import static io.chronik.server.authorization.core.RecordAuthorization.each;
+import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizedRequest;
@@ -50,15 +50,14 @@ final class TopicAuthorization {
     }
 
     private static ApiAuthorization<CreateTopicsRequestData, CreateTopicsResponseData> create() {
-        return ApiAuthorization.changing(
-                ApiKeys.CREATE_TOPICS,
+        return ApiAuthorization.administrative(ApiKeys.CREATE_TOPICS, TopicChanges.READER,
                 PermissionCheck.eachPart(
                         List.of(CREATE),
                         CreateTopicsRequestData::topics,
-                        (topic, passage) ->
+                        (topic, request) ->
                                 // The controller rejects both cases for every client.
                                 topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)
-                                                || passage.data()
+                                                || request.data()
                                                                 .topics()
                                                                 .findAll(topic.name())
                                                                 .size()
@@ -66,18 +65,18 @@ final class TopicAuthorization {
                                         ? null
                                         : CREATE.on(topic.name()),
                         false,
-                        (answer, refused) -> answer.topics()
-                                .addAll(each(
-                                        refused,
+                        (response, rejections) -> response.topics()
+                                .addAll(toResponses(
+                                        rejections,
                                         (topic, error) -> new CreatableTopicResult()
                                                 .setName(topic.name())
                                                 .setErrorCode(error.code())
                                                 .setErrorMessage("Authorization failed.")))),
                 new PermissionCheck<>(
                         List.of(new Requirement(DESCRIBE_CONFIGS, WhenDenied.OMIT)),
-                        passage -> passage.editResponse(answer -> answer.topics().stream()
+                        request -> request.editResponse(response -> response.topics().stream()
                                 .filter(topic -> topic.errorCode() == Errors.NONE.code())
-                                .filter(topic -> !passage.permissions().isAllowed(DESCRIBE_CONFIGS.on(topic.name())))
+                                .filter(topic -> !request.permissions().isAllowed(DESCRIBE_CONFIGS.on(topic.name())))
                                 .forEach(
                                         topic -> topic.setTopicConfigErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())
                                                 .setNumPartitions(-1)
@@ -90,54 +89,53 @@ final class TopicAuthorization {
     /// The controller can know a topic before this node does. So a topic that is unknown here is forwarded only for
     /// a client that would be allowed to delete it.
     private static ApiAuthorization<DeleteTopicsRequestData, DeleteTopicsResponseData> delete() {
-        List<Requirement> needs = List.of(
+        List<Requirement> requirements = List.of(
                 new Requirement(DELETE, WhenDenied.REJECT_PART), new Requirement(DESCRIBE, WhenDenied.REJECT_PART));
-        return ApiAuthorization.changing(
-                ApiKeys.DELETE_TOPICS,
+        return ApiAuthorization.administrative(ApiKeys.DELETE_TOPICS, TopicChanges.READER,
                 PermissionCheck.eachPartChecked(
                         List.of(DELETE),
                         DeleteTopicsRequestData::topicNames,
                         TopicAuthorization::checkDeletionByName,
                         false,
-                        (answer, refused) -> answer.responses()
-                                .addAll(each(refused, (name, error) -> rejected(name, Uuid.ZERO_UUID, error)))),
-                new PermissionCheck<>(needs, passage -> {
-                    List<DeleteTopicState> all = passage.data().topics();
-                    List<Rejected<DeleteTopicState>> refused =
-                            PermissionCheck.removeFailing(all, TopicAuthorization::checkDeletion, passage);
-                    if (refused.isEmpty()) return;
-                    List<DeletableTopicResult> results = each(
-                            refused, (topic, error) -> rejected(shownName(topic, passage), topic.topicId(), error));
-                    passage.editResponse(answer -> answer.responses().addAll(results));
-                    passage.restoreOnFailure(() -> refused.forEach(one -> all.add(one.part())));
-                    if (all.isEmpty()) passage.skipHandler();
+                        (response, rejections) -> response.responses()
+                                .addAll(toResponses(rejections, (name, error) -> rejected(name, Uuid.ZERO_UUID, error)))),
+                new PermissionCheck<>(requirements, request -> {
+                    List<DeleteTopicState> all = request.data().topics();
+                    List<Rejected<DeleteTopicState>> rejections =
+                            PermissionCheck.removeFailing(all, TopicAuthorization::checkDeletion, request);
+                    if (rejections.isEmpty()) return;
+                    List<DeletableTopicResult> results = toResponses(
+                            rejections, (topic, error) -> rejected(shownName(topic, request), topic.topicId(), error));
+                    request.editResponse(response -> response.responses().addAll(results));
+                    request.restoreOnFailure(() -> rejections.forEach(rejection -> all.add(rejection.part())));
+                    if (all.isEmpty()) request.skipHandler();
                 }));
     }
 
-    private static Errors checkDeletion(DeleteTopicState topic, AuthorizedRequest<?, ?> passage) {
+    private static Errors checkDeletion(DeleteTopicState topic, AuthorizedRequest<?, ?> request) {
         boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
         // Both a name and an id, or neither: the controller rejects it as invalid.
         if (byId == (topic.name() != null)) return Errors.NONE;
-        if (!byId) return checkDeletionByName(topic.name(), passage);
-        String name = passage.topics().topicName(topic.topicId());
-        if (name != null) return passage.check(DELETE.on(name));
-        return passage.permissions().isAllowed(DELETE_ANY.onCluster()) ? Errors.NONE : Errors.UNKNOWN_TOPIC_ID;
+        if (!byId) return checkDeletionByName(topic.name(), request);
+        String name = request.topics().topicName(topic.topicId());
+        if (name != null) return request.check(DELETE.on(name));
+        return request.permissions().isAllowed(DELETE_ANY.onCluster()) ? Errors.NONE : Errors.UNKNOWN_TOPIC_ID;
     }
 
-    private static Errors checkDeletionByName(String name, AuthorizedRequest<?, ?> passage) {
-        if (!passage.permissions().isAllowed(DESCRIBE.on(name))) {
-            Errors error = passage.check(DESCRIBE.on(name));
+    private static Errors checkDeletionByName(String name, AuthorizedRequest<?, ?> request) {
+        if (!request.permissions().isAllowed(DESCRIBE.on(name))) {
+            Errors error = request.check(DESCRIBE.on(name));
             if (error != Errors.NONE) return error;
         }
-        return passage.topics().hasTopic(name) || passage.permissions().isAllowed(DELETE.on(name))
-                ? passage.check(DELETE.on(name))
+        return request.topics().hasTopic(name) || request.permissions().isAllowed(DELETE.on(name))
+                ? request.check(DELETE.on(name))
                 : Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
-    private static @Nullable String shownName(DeleteTopicState topic, AuthorizedRequest<?, ?> passage) {
+    private static @Nullable String shownName(DeleteTopicState topic, AuthorizedRequest<?, ?> request) {
         if (topic.name() != null) return topic.name();
-        String name = passage.topics().topicName(topic.topicId());
-        return name != null && passage.permissions().isAllowed(DESCRIBE.on(name)) ? name : null;
+        String name = request.topics().topicName(topic.topicId());
+        return name != null && request.permissions().isAllowed(DESCRIBE.on(name)) ? name : null;
     }
 
     private static DeletableTopicResult rejected(@Nullable String name, Uuid id, Errors error) {
@@ -149,16 +147,15 @@ final class TopicAuthorization {
     }
 
     private static ApiAuthorization<CreatePartitionsRequestData, CreatePartitionsResponseData> createPartitions() {
-        return ApiAuthorization.changing(
-                ApiKeys.CREATE_PARTITIONS,
+        return ApiAuthorization.administrative(ApiKeys.CREATE_PARTITIONS, TopicChanges.READER,
                 PermissionCheck.eachPart(
                         ALTER,
                         CreatePartitionsRequestData::topics,
                         CreatePartitionsTopic::name,
-                        (answer, refused) -> answer.setResults(concat(
-                                answer.results(),
-                                each(
-                                        refused,
+                        (response, rejections) -> response.setResults(concat(
+                                response.results(),
+                                toResponses(
+                                        rejections,
                                         (topic, error) -> new CreatePartitionsTopicResult()
                                                 .setName(topic.name())
                                                 .setErrorCode(error.code()))))));

@@ -1,5 +1,73 @@
 package io.chronik.server.authorization.core;
 
+import io.chronik.server.authorization.ChangeReader;
+import io.chronik.server.authorization.TopicLookup;
+import io.chronik.server.net.ClientRequest;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
+import org.apache.kafka.common.message.AddRaftVoterResponseData;
+import org.apache.kafka.common.message.AlterClientQuotasRequestData;
+import org.apache.kafka.common.message.AlterClientQuotasResponseData;
+import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterConfigsResponseData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
+import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerResponseData;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreateTopicsResponseData;
+import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DeleteRecordsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.ElectLeadersRequestData;
+import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetDeleteResponseData;
+import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
+import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.server.authorization.AdminChange;
@@ -30,11 +98,47 @@ import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// [Changes][AdminChange] of topics, their partitions and records, and of groups' offsets in them.
-final class TopicChanges {
+/// Reads the changes to topics, partitions and records for the audit log.
+final class TopicChanges implements ChangeReader {
+    static final ChangeReader READER = new TopicChanges();
+
     private TopicChanges() {}
 
-    static Stream<AdminChange> created(CreateTopicsResponseData response) {
+@Override
+public boolean canChange(ClientRequest request, TopicLookup topics) {
+return switch (request.body().data()) {
+case MetadataRequestData metadata -> createsTopics(metadata, topics);
+case CreateTopicsRequestData create -> !create.validateOnly();
+case CreatePartitionsRequestData create -> !create.validateOnly();
+default -> true;
+};
+}
+
+    private static boolean createsTopics(MetadataRequestData request, TopicLookup topics) {
+        return topics.autoCreate()
+                && request.allowAutoTopicCreation()
+                && request.topics() != null
+                && request.topics().stream()
+                        .filter(topic -> topic.name() != null && topic.topicId().equals(Uuid.ZERO_UUID))
+                        .anyMatch(topic -> !topics.hasTopic(topic.name()));
+    }
+
+@Override
+public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
+return switch (response) {
+case MetadataResponseData data -> autoCreated(data, before);
+case CreateTopicsResponseData data -> created(data);
+case DeleteTopicsResponseData data -> deleted(data, before);
+case CreatePartitionsResponseData data -> grown((CreatePartitionsRequestData) request, data);
+case DeleteRecordsResponseData data -> recordsDeleted(data);
+case AlterPartitionReassignmentsResponseData data ->
+                reassigned((AlterPartitionReassignmentsRequestData) request, data);
+case ElectLeadersResponseData data -> elected((ElectLeadersRequestData) request, data);
+default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
+};
+}
+
+    private static Stream<AdminChange> created(CreateTopicsResponseData response) {
         return response.topics().stream()
                 .map(topic -> AdminChange.of("topic created", topic.errorCode())
                         .with("topic", topic.name())
@@ -44,7 +148,7 @@ final class TopicChanges {
     }
 
     /// The response does not say whose request created a topic: another client's can have come first.
-    static Stream<AdminChange> autoCreated(MetadataResponseData response, ClusterImage before) {
+    private static Stream<AdminChange> autoCreated(MetadataResponseData response, ClusterImage before) {
         return response.topics().stream()
                 .filter(topic -> topic.errorCode() == Errors.NONE.code()
                         && before.topic(topic.name()).isEmpty())
@@ -53,14 +157,14 @@ final class TopicChanges {
                         .with("topicId", topic.topicId()));
     }
 
-    static Stream<AdminChange> deleted(DeleteTopicsResponseData response, ClusterImage before) {
+    private static Stream<AdminChange> deleted(DeleteTopicsResponseData response, ClusterImage before) {
         return response.responses().stream()
                 .map(topic -> AdminChange.of("topic deleted", topic.errorCode())
-                        .with("topic", nameOf(topic.name(), topic.topicId(), before))
+                        .with("topic", AdminChange.topicName(topic.name(), topic.topicId(), before))
                         .with("topicId", topic.topicId()));
     }
 
-    static Stream<AdminChange> grown(CreatePartitionsRequestData request, CreatePartitionsResponseData response) {
+    private static Stream<AdminChange> grown(CreatePartitionsRequestData request, CreatePartitionsResponseData response) {
         Map<String, Integer> counts = new HashMap<>();
         request.topics().forEach(topic -> counts.put(topic.name(), topic.count()));
         return response.results().stream()
@@ -69,7 +173,7 @@ final class TopicChanges {
                         .with("partitions", counts.get(topic.name())));
     }
 
-    static Stream<AdminChange> recordsDeleted(DeleteRecordsResponseData response) {
+    private static Stream<AdminChange> recordsDeleted(DeleteRecordsResponseData response) {
         return response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .map(partition -> AdminChange.of("records deleted", partition.errorCode())
@@ -78,7 +182,7 @@ final class TopicChanges {
                                 .with("logStartOffset", partition.lowWatermark())));
     }
 
-    static Stream<AdminChange> reassigned(
+    private static Stream<AdminChange> reassigned(
             AlterPartitionReassignmentsRequestData request, AlterPartitionReassignmentsResponseData response) {
         Map<TopicPartition, List<Integer>> targets = new HashMap<>();
         for (var topic : request.topics())
@@ -96,7 +200,7 @@ final class TopicChanges {
                 }));
     }
 
-    static Stream<AdminChange> elected(ElectLeadersRequestData request, ElectLeadersResponseData response) {
+    private static Stream<AdminChange> elected(ElectLeadersRequestData request, ElectLeadersResponseData response) {
         String type = request.electionType() == ElectionType.UNCLEAN.value ? "unclean" : "preferred";
         return response.replicaElectionResults().stream()
                 .flatMap(topic -> topic.partitionResult().stream()
@@ -106,61 +210,8 @@ final class TopicChanges {
                                 .with("election", type)));
     }
 
-    static Stream<AdminChange> markersWritten(
-            WriteTxnMarkersRequestData request, WriteTxnMarkersResponseData response) {
-        Map<Long, String> results = new HashMap<>();
-        for (var marker : request.markers())
-            results.put(marker.producerId(), marker.transactionResult() ? "commit" : "abort");
-        return response.markers().stream()
-                .flatMap(marker -> marker.topics().stream()
-                        .flatMap(topic -> topic.partitions().stream()
-                                .map(partition -> AdminChange.of("transaction ended", partition.errorCode())
-                                        .with("topic", topic.name())
-                                        .with("partition", partition.partitionIndex())
-                                        .with("producerId", marker.producerId())
-                                        .with("result", results.get(marker.producerId())))));
-    }
 
-    static Stream<AdminChange> groupsDeleted(DeleteGroupsResponseData response) {
-        return response.results().stream()
-                .map(group -> AdminChange.of("group deleted", group.errorCode()).with("group", group.groupId()));
-    }
 
-    /// An error of the whole request comes without topics.
-    static Stream<AdminChange> offsetsDeleted(OffsetDeleteRequestData request, OffsetDeleteResponseData response) {
-        if (response.errorCode() != Errors.NONE.code())
-            return Stream.of(
-                    AdminChange.of("offset deleted", response.errorCode()).with("group", request.groupId()));
-        return response.topics().stream()
-                .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> AdminChange.of("offset deleted", partition.errorCode())
-                                .with("group", request.groupId())
-                                .with("topic", topic.name())
-                                .with("partition", partition.partitionIndex())));
-    }
 
-    static Stream<AdminChange> offsetsReset(
-            OffsetCommitRequestData request, OffsetCommitResponseData response, ClusterImage before) {
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (var topic : request.topics()) {
-            String name = nameOf(topic.name(), topic.topicId(), before);
-            for (var partition : topic.partitions())
-                offsets.put(new TopicPartition(name, partition.partitionIndex()), partition.committedOffset());
-        }
-        return response.topics().stream().flatMap(topic -> {
-            String name = nameOf(topic.name(), topic.topicId(), before);
-            return topic.partitions().stream()
-                    .map(partition -> AdminChange.of("offset reset", partition.errorCode())
-                            .with("group", request.groupId())
-                            .with("topic", name)
-                            .with("partition", partition.partitionIndex())
-                            .with("offset", offsets.get(new TopicPartition(name, partition.partitionIndex()))));
-        });
-    }
 
-    private static String nameOf(@Nullable String name, Uuid id, ClusterImage image) {
-        return name == null || name.isEmpty()
-                ? image.topic(id).map(TopicImage::name).orElse("")
-                : name;
-    }
 }

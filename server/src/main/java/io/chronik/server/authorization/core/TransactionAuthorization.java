@@ -1,7 +1,8 @@
 package io.chronik.server.authorization.core;
 
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import static io.chronik.server.authorization.PermissionCheck.concat;
-import static io.chronik.server.authorization.core.RecordAuthorization.each;
+import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.Permission;
@@ -39,7 +40,7 @@ import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// The permissions that producer ids and transactions require.
-final class TransactionAuthorization {
+public final class TransactionAuthorization {
     private static final short FIRST_BROKER_VERSION = 4;
     private static final Permission WRITE = Permission.of(ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE);
     private static final Permission DESCRIBE = Permission.of(ResourceType.TRANSACTIONAL_ID, AclOperation.DESCRIBE);
@@ -47,55 +48,55 @@ final class TransactionAuthorization {
             Permission.of(ResourceType.TRANSACTIONAL_ID, AclOperation.TWO_PHASE_COMMIT);
     private static final Permission IDEMPOTENT_WRITE = Permission.ofCluster(AclOperation.IDEMPOTENT_WRITE);
     private static final Permission CLUSTER_ACTION = Permission.ofCluster(AclOperation.CLUSTER_ACTION);
+    private static final Permission READ_GROUP = Permission.of(ResourceType.GROUP, AclOperation.READ);
     private static final Permission WRITE_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.WRITE);
-    private static final Permission READ_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.READ);
     private static final Permission DESCRIBE_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
 
     private TransactionAuthorization() {}
 
-    static Stream<ApiAuthorization<?, ?>> all() {
+    public static Stream<ApiAuthorization<?, ?>> all() {
         return Stream.of(
                 init(),
                 addPartitions(),
                 ApiAuthorization.of(
                         ApiKeys.ADD_OFFSETS_TO_TXN,
                         named(WRITE, AddOffsetsToTxnRequestData::transactionalId),
-                        named(GroupAuthorization.READ, AddOffsetsToTxnRequestData::groupId)),
+                        named(READ_GROUP, AddOffsetsToTxnRequestData::groupId)),
                 ApiAuthorization.of(ApiKeys.END_TXN, named(WRITE, EndTxnRequestData::transactionalId)),
-                commitOffsets(),
-                ApiAuthorization.of(
-                        ApiKeys.WRITE_TXN_MARKERS,
-                        PermissionCheck.wholeRequest(
-                                CLUSTER_ACTION.orOnCluster(AclOperation.ALTER),
-                                _ -> CLUSTER_ACTION
-                                        .orOnCluster(AclOperation.ALTER)
-                                        .onCluster())),
-                describe(),
+                writeMarkers(),
+ describe(),
                 list());
     }
 
     private static <Q extends ApiMessage> PermissionCheck<Q, ApiMessage> named(
-            Permission right, Function<Q, String> name) {
-        return PermissionCheck.wholeRequest(right, passage -> right.on(name.apply(passage.data())));
+            Permission permission, Function<Q, String> name) {
+        return PermissionCheck.wholeRequest(permission, request -> permission.on(name.apply(request.data())));
+    }
+
+    /// Administrators abort hanging transactions with this request.
+    private static ApiAuthorization<ApiMessage, ApiMessage> writeMarkers() {
+        Permission permission = CLUSTER_ACTION.orOnCluster(AclOperation.ALTER);
+        return ApiAuthorization.of(ApiKeys.WRITE_TXN_MARKERS, PermissionCheck.wholeRequest(permission, _ -> permission.onCluster()))
+                .withChanges(TransactionChanges.READER);
     }
 
     /// Without a transactional id, IDEMPOTENT_WRITE on the cluster or WRITE on any topic is enough (KIP-679).
     private static ApiAuthorization<InitProducerIdRequestData, ApiMessage> init() {
         return ApiAuthorization.of(
                 ApiKeys.INIT_PRODUCER_ID,
-                PermissionCheck.wholeRequest(WRITE, passage -> {
-                    String id = passage.data().transactionalId();
+                PermissionCheck.wholeRequest(WRITE, request -> {
+                    String id = request.data().transactionalId();
                     return id == null ? null : WRITE.on(id);
                 }),
-                PermissionCheck.wholeRequest(TWO_PHASE_COMMIT, passage -> {
-                    String id = passage.data().transactionalId();
-                    return id == null || !passage.data().enable2Pc() ? null : TWO_PHASE_COMMIT.on(id);
+                PermissionCheck.wholeRequest(TWO_PHASE_COMMIT, request -> {
+                    String id = request.data().transactionalId();
+                    return id == null || !request.data().enable2Pc() ? null : TWO_PHASE_COMMIT.on(id);
                 }),
                 PermissionCheck.wholeRequest(
                         IDEMPOTENT_WRITE,
-                        passage -> passage.data().transactionalId() != null
-                                        || passage.permissions().isAllowed(IDEMPOTENT_WRITE.onCluster())
-                                        || passage.permissions().isAllowedOnAny(ResourceType.TOPIC, AclOperation.WRITE)
+                        request -> request.data().transactionalId() != null
+                                        || request.permissions().isAllowed(IDEMPOTENT_WRITE.onCluster())
+                                        || request.permissions().isAllowedOnAny(ResourceType.TOPIC, AclOperation.WRITE)
                                 ? null
                                 : IDEMPOTENT_WRITE.onCluster()));
     }
@@ -106,66 +107,36 @@ final class TransactionAuthorization {
                 ApiKeys.ADD_PARTITIONS_TO_TXN,
                 PermissionCheck.wholeRequest(
                         CLUSTER_ACTION,
-                        passage -> passage.version() < FIRST_BROKER_VERSION ? null : CLUSTER_ACTION.onCluster()),
+                        request -> request.version() < FIRST_BROKER_VERSION ? null : CLUSTER_ACTION.onCluster()),
                 PermissionCheck.wholeRequest(
                         WRITE,
-                        passage -> passage.version() >= FIRST_BROKER_VERSION
+                        request -> request.version() >= FIRST_BROKER_VERSION
                                 ? null
-                                : WRITE.on(passage.data().v3AndBelowTransactionalId())),
-                new PermissionCheck<>(List.of(new Requirement(WRITE_TOPIC, WhenDenied.REJECT_PART)), passage -> {
-                    if (passage.version() >= FIRST_BROKER_VERSION) return;
+                                : WRITE.on(request.data().v3AndBelowTransactionalId())),
+                new PermissionCheck<>(List.of(new Requirement(WRITE_TOPIC, WhenDenied.REJECT_PART)), request -> {
+                    if (request.version() >= FIRST_BROKER_VERSION) return;
                     Map<TopicPartition, Errors> errors = new HashMap<>();
-                    boolean allowed = true;
-                    for (AddPartitionsToTxnTopic topic : passage.data().v3AndBelowTopics()) {
-                        boolean may = passage.permissions().authorize(WRITE_TOPIC.on(topic.name()));
-                        allowed &= may;
-                        Errors error = may ? Errors.OPERATION_NOT_ATTEMPTED : WRITE_TOPIC.deniedError();
+                    boolean allAllowed = true;
+                    for (AddPartitionsToTxnTopic topic : request.data().v3AndBelowTopics()) {
+                        boolean allowed = request.permissions().authorize(WRITE_TOPIC.on(topic.name()));
+                        allAllowed &= allowed;
+                        Errors error = allowed ? Errors.OPERATION_NOT_ATTEMPTED : WRITE_TOPIC.deniedError();
                         topic.partitions()
                                 .forEach(partition -> errors.put(new TopicPartition(topic.name(), partition), error));
                     }
-                    if (!allowed) passage.respond(refused((AddPartitionsToTxnRequest) passage.body(), errors));
+                    if (!allAllowed) request.respond(rejectedResponse((AddPartitionsToTxnRequest) request.body(), errors));
                 }));
     }
 
-    private static AddPartitionsToTxnResponse refused(
+    private static AddPartitionsToTxnResponse rejectedResponse(
             AddPartitionsToTxnRequest request, Map<TopicPartition, Errors> errors) {
         String id = request.data().v3AndBelowTransactionalId();
-        return new AddPartitionsToTxnResponse(new org.apache.kafka.common.message.AddPartitionsToTxnResponseData()
+        return new AddPartitionsToTxnResponse(new AddPartitionsToTxnResponseData()
                 .setResultsByTopicV3AndBelow(AddPartitionsToTxnResponse.resultForTransaction(id, errors)
                         .topicResults()));
     }
 
-    private static ApiAuthorization<TxnOffsetCommitRequestData, TxnOffsetCommitResponseData> commitOffsets() {
-        return ApiAuthorization.of(
-                ApiKeys.TXN_OFFSET_COMMIT,
-                PermissionCheck.wholeRequest(
-                        WRITE, passage -> WRITE.on(passage.data().transactionalId())),
-                PermissionCheck.wholeRequest(
-                        GroupAuthorization.READ,
-                        passage -> GroupAuthorization.READ.on(passage.data().groupId())),
-                PermissionCheck.eachPartChecked(
-                        List.of(READ_TOPIC),
-                        TxnOffsetCommitRequestData::topics,
-                        (topic, passage) -> passage.checkTopic(
-                                READ_TOPIC,
-                                TxnOffsetCommitResponse.useTopicIds(passage.version()),
-                                topic.name(),
-                                topic.topicId()),
-                        false,
-                        (answer, refused) -> answer.setTopics(
-                                concat(each(refused, TransactionAuthorization::rejectedTopic), answer.topics()))));
-    }
 
-    private static TxnOffsetCommitResponseTopic rejectedTopic(TxnOffsetCommitRequestTopic topic, Errors error) {
-        return new TxnOffsetCommitResponseTopic()
-                .setName(topic.name())
-                .setTopicId(topic.topicId())
-                .setPartitions(topic.partitions().stream()
-                        .map(partition -> new TxnOffsetCommitResponsePartition()
-                                .setPartitionIndex(partition.partitionIndex())
-                                .setErrorCode(error.code()))
-                        .toList());
-    }
 
     private static ApiAuthorization<DescribeTransactionsRequestData, DescribeTransactionsResponseData> describe() {
         return ApiAuthorization.of(
@@ -174,18 +145,18 @@ final class TransactionAuthorization {
                         DESCRIBE,
                         DescribeTransactionsRequestData::transactionalIds,
                         id -> id,
-                        (DescribeTransactionsResponseData answer, List<Rejected<String>> refused) ->
-                                answer.setTransactionStates(concat(
-                                        answer.transactionStates(),
-                                        each(
-                                                refused,
+                        (DescribeTransactionsResponseData response, List<Rejected<String>> rejections) ->
+                                response.setTransactionStates(concat(
+                                        response.transactionStates(),
+                                        toResponses(
+                                                rejections,
                                                 (id, error) -> new TransactionState()
                                                         .setTransactionalId(id)
                                                         .setErrorCode(error.code()))))),
                 PermissionCheck.filterResponse(
                         DESCRIBE_TOPIC,
-                        (answer, may) -> answer.transactionStates()
-                                .forEach(state -> state.topics().removeIf(topic -> !may.test(topic.topic())))));
+                        (response, allowed) -> response.transactionStates()
+                                .forEach(state -> state.topics().removeIf(topic -> !allowed.test(topic.topic())))));
     }
 
     private static ApiAuthorization<ApiMessage, ListTransactionsResponseData> list() {
@@ -193,8 +164,8 @@ final class TransactionAuthorization {
                 ApiKeys.LIST_TRANSACTIONS,
                 PermissionCheck.filterResponse(
                         DESCRIBE,
-                        (answer, may) -> answer.setTransactionStates(answer.transactionStates().stream()
-                                .filter(state -> may.test(state.transactionalId()))
+                        (response, allowed) -> response.setTransactionStates(response.transactionStates().stream()
+                                .filter(state -> allowed.test(state.transactionalId()))
                                 .toList())));
     }
 }

@@ -1,0 +1,21 @@
+package io.chronik.security.authorization;
+
+import io.chronik.security.api.SecurityAuthorization;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.core.CoreAuthorization;
+import io.chronik.server.authorization.core.GroupAuthorization;
+import io.chronik.server.authorization.core.OffsetAuthorization;
+import io.chronik.server.authorization.core.TransactionAuthorization;
+import java.util.stream.Stream;
+
+/// The authorization table of a node with all built-in features.
+final class AllApis {
+    private AllApis() {}
+
+    static AuthorizationTable table() {
+        AuthorizationTable table = new AuthorizationTable();
+        Stream.of(CoreAuthorization.all(), GroupAuthorization.all(), OffsetAuthorization.all(), TransactionAuthorization.all(), SecurityAuthorization.all())
+                .flatMap(entries -> entries).forEach(table::add);
+        return table;
+    }
+}
