@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /// Warns once if authorization is enabled while the internal listener accepts connections without a node
 /// certificate. ACLs apply only to client listeners, and every connection to the internal listener is trusted as a
 /// node.
-public final class InternalListenerWarning implements ImageListener {
+final class InternalListenerWarning implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(InternalListenerWarning.class);
 
     private final HostPort address;
@@ -19,7 +19,7 @@ public final class InternalListenerWarning implements ImageListener {
     private boolean warned;
 
     /// `requiresNodeCertificate` tells whether the internal listener rejects connections without one.
-    public InternalListenerWarning(
+    InternalListenerWarning(
             HostPort address, BooleanSupplier authorizationEnabled, BooleanSupplier requiresNodeCertificate) {
         this.address = address;
         this.authorizationEnabled = authorizationEnabled;

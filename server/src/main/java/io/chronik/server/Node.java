@@ -2,18 +2,19 @@ package io.chronik.server;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.metadata.security.TokenSecret;
-import io.chronik.security.ClientSecurity;
-import io.chronik.security.InternalListenerWarning;
-import io.chronik.security.authorization.RequestAuthorizer;
-import io.chronik.security.quota.ClientQuotas;
-import io.chronik.security.quota.ConnectionQuotas;
-import io.chronik.security.sasl.MetadataCredentialStore;
+import io.chronik.security.SecurityServices;
+import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.api.Apis;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.core.CoreAuthorization;
+import io.chronik.server.authorization.core.GroupAuthorization;
+import io.chronik.server.authorization.core.OffsetAuthorization;
+import io.chronik.server.authorization.core.TransactionAuthorization;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.HttpConfig;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.sasl.SaslListeners;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.controller.DirectControllerChannel;
 import io.chronik.server.controller.ForwardingMetadata;
@@ -28,13 +29,11 @@ import io.chronik.server.lane.Strands;
 import io.chronik.server.liveness.SilenceClock;
 import io.chronik.server.memory.HeapReport;
 import io.chronik.server.metrics.NodeMetrics;
-import io.chronik.server.net.Login;
 import io.chronik.server.net.MaxPerAddress;
 import io.chronik.server.net.NetListener;
 import io.chronik.server.net.NetSettings;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.listener.Network;
-import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.partitions.LostReplicaReport;
@@ -44,6 +43,7 @@ import io.chronik.server.quorum.address.NodeAddress;
 import io.chronik.server.quorum.directory.PrivateMetadata;
 import io.chronik.server.quota.ConnectionOverrides;
 import io.chronik.server.replica.UncleanElections;
+import io.chronik.server.security.NodeSecurity;
 import io.chronik.server.sentinel.SentinelProcess;
 import io.chronik.server.startup.Readiness;
 import io.chronik.server.startup.StartChecks;
@@ -74,6 +74,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -166,7 +167,9 @@ public final class Node implements AutoCloseable {
         NodeMetrics metrics = new NodeMetrics(state);
         Strands strands = new Strands((lane, failure) -> fail("an event on lane " + lane + " failed", failure));
         NodeTls tls;
+        SaslListeners sasl;
         try {
+            sasl = NodeAuthenticator.readConfig(config);
             tls = NodeTls.open(config, strands, metrics.certificates());
             // Before all that takes time, and the last to close: who watches the process sees what it waits for.
             serveHttp(new NodePages(state, metrics, readiness, failed::get), tls.http(), metrics.network());
@@ -193,7 +196,7 @@ public final class Node implements AutoCloseable {
         if (!config.cluster().foundsAlone()) onPeers.run();
         MetadataQuorum quorum = parts.onStop(
                 new ClusterEntry(ground, readiness).enter(failure -> fail("the metadata quorum failed", failure)));
-        serve(ground, quorum, state);
+        serve(ground, quorum, state, sasl);
         sentinel.onListening();
         quorum.image().addListener(delta -> {
             if (delta.after().nodes().size() > 1) onPeers.run();
@@ -202,7 +205,8 @@ public final class Node implements AutoCloseable {
     }
 
     /// The node has a cluster: it opens its replicas, is counted on by the controller, and takes clients.
-    private void serve(NodeResources ground, MetadataQuorum quorum, NodeMetricsSource state) throws Exception {
+    private void serve(NodeResources ground, MetadataQuorum quorum, NodeMetricsSource state, SaslListeners sasl)
+            throws Exception {
         Strands strands = ground.strands();
         NodePeers peers = ground.peers();
         NodeMetrics metrics = ground.metrics();
@@ -226,23 +230,33 @@ public final class Node implements AutoCloseable {
         metadata.addListener(ground.memory());
         metadata.addListener(new HeapReport(ground.memory().limits(), metadata, strands.lane("heap report")));
         // Before this node is counted on: it knows the rules when clients come.
-        RequestAuthorizer rights = new RequestAuthorizer(
-                config.settings(), metadata::image, config.topics().autoCreate(), strands.lane("audit"));
-        metadata.addListener(rights);
-        metadata.addListener(new InternalListenerWarning(
-                config.listeners().internal().bind(),
-                rights::isEnabled,
-                () -> ground.tls().nodes().mode() == Encryption.Mode.REQUIRED));
-        NodeAuthenticator logins = parts.onStop(logins(metadata, metrics));
+        AuthorizationTable table = new AuthorizationTable();
+        Stream.of(
+                        CoreAuthorization.all(),
+                        GroupAuthorization.all(),
+                        OffsetAuthorization.all(),
+                        TransactionAuthorization.all(),
+                        SecurityAuthorization.all())
+                .flatMap(entries -> entries)
+                .forEach(table::add);
+        SecurityServices security = parts.onStop(
+                new SecurityServices(config, sasl, ground.tls(), metadata, table, strands.lane("audit"), metrics));
+        NodeAuthenticator logins = security.authenticator();
         // Before there is a page that tells of the cluster.
-        if (http != null) http.restrict(rights.pages(logins::byPassword));
+        if (http != null) http.restrict(security.requestAuthorizer().pages(logins::byPassword));
         NodeCoordinators coordinators =
-                parts.onStop(NodeCoordinators.of(ground, replicas, metadata, addresses, rights.authorizer()));
+                parts.onStop(NodeCoordinators.of(ground, replicas, metadata, addresses, security.topicAuthorizer()));
         InternalClient way = new InternalClient(
                 NodePeers.local(config.listeners().internal().bind(), peers.port()),
                 ground.tls().nodes());
         inside = new ServingContext(
-                config, way, logins, rights::isEnabled, metadata::image, readiness::obstacle, metrics::producedBytes);
+                config,
+                way,
+                logins,
+                security::isAuthorizationEnabled,
+                metadata::image,
+                readiness::obstacle,
+                metrics::producedBytes);
         NodeWatch watch = parts.onStop(new NodeWatch(new NodeWatch.Ground(
                 config.nodeId(),
                 metrics,
@@ -281,26 +295,21 @@ public final class Node implements AutoCloseable {
         replicas.tend(ground);
 
         NodeApis apis = new NodeApis(ground, metadata, replicas, addresses, coordinators, watch, quorum.identity());
-        membership.admitThrough(takeClients(apis, rights, logins));
+        membership.admitThrough(takeClients(apis, security));
         watch.start();
         readiness.dependsOn(entrance::obstacle);
         parts.onStop(membership);
     }
 
-    private Network takeClients(NodeApis apis, RequestAuthorizer rights, NodeAuthenticator logins) throws Exception {
+    private Network takeClients(NodeApis apis, NodeSecurity security) throws Exception {
         NodeResources ground = apis.ground();
         NodeMetrics metrics = ground.metrics();
         MetadataService metadata = apis.metadata();
-        ClientQuotas limits = new ClientQuotas(config.settings(), System::nanoTime, metrics.limits());
-        metadata.addListener(limits);
-        ConnectionQuotas rates = new ConnectionQuotas(config.settings(), System::nanoTime);
-        metadata.addListener(rates);
         NodeTls tls = ground.tls();
         tls.ofCluster().apply(metadata::image);
-        ClientSecurity security = new ClientSecurity(config.settings(), logins, tls, limits, rates);
-        Apis ofClients = apis.ofClients(rights);
+        Apis ofClients = apis.ofClients(security);
         Network clients = listen(ground.loops(), security, beforeRequests.apply(ofClients), metrics);
-        ground.peers().deputies().serve(limits.after(Login.NONE), ofClients, apis.ofNodes());
+        ground.peers().deputies().serve(security.impersonationQuotas(), ofClients, apis.ofNodes());
         tls.follow(metadata, ground.strands().workers(), () -> {
             clients.endPlain();
             ground.peers().encrypt();
@@ -321,28 +330,17 @@ public final class Node implements AutoCloseable {
         return bound;
     }
 
-    private NodeAuthenticator logins(MetadataService metadata, NodeMetrics metrics) {
-        NodeAuthenticator logins = new NodeAuthenticator(
-                new MetadataCredentialStore(
-                        metadata::image,
-                        metadata.clusterId(),
-                        TokenSecret.of(config.settings().set()),
-                        System::currentTimeMillis),
-                metrics.logins());
-        metadata.addListener(delta -> {
-            if (delta.security()) logins.onCredentialsChanged();
-        });
-        return logins;
-    }
-
-    private Network listen(EventLoops loops, ClientSecurity security, RequestHandler apis, NodeMetrics metrics)
+    private Network listen(EventLoops loops, NodeSecurity security, RequestHandler apis, NodeMetrics metrics)
             throws Exception {
         Network network = new Network(loops, netSettings(), metrics.network());
         parts.onStop((AutoCloseable) () -> network.close(DRAIN_MS));
         for (var listener : config.listeners().clients()) {
             int port = ports.getOrDefault(listener.name(), listener.bind().port());
             network.listen(
-                    listener.name(), ListenerAddresses.toBind(listener.bind(), port), security.of(listener), apis);
+                    listener.name(),
+                    ListenerAddresses.toBind(listener.bind(), port),
+                    security.forListener(listener),
+                    apis);
         }
         return network;
     }

@@ -1,18 +1,17 @@
 package io.chronik.security.authorization;
 
-import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.authorization.core.CoreAuthorization;
-import io.chronik.server.net.ClientConnection.CloseEvent;
-import org.apache.kafka.server.util.timer.Timer;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.TopicLookup;
+import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.ClientConnection;
+import io.chronik.server.net.ClientConnection.CloseEvent;
 import io.chronik.server.net.ClientRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -41,6 +40,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.server.util.timer.Timer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -88,9 +88,12 @@ public class AuthorizationBenchmark {
         Command added = new SecurityCommand.AddAcls(acls);
         delta.apply(added);
         AuthorizationTable table = new AuthorizationTable();
-CoreAuthorization.all().forEach(table::add);
-RequestAuthorizer authorizer = new RequestAuthorizer(
-                new NodeSettings(new KafkaConfigCatalog(), settings), table, new TopicLookup(() -> ClusterImage.EMPTY, true), new NoTimers());
+        CoreAuthorization.all().forEach(table::add);
+        RequestAuthorizer authorizer = new RequestAuthorizer(
+                new NodeSettings(new KafkaConfigCatalog(), settings),
+                table,
+                new TopicLookup(() -> ClusterImage.EMPTY, true),
+                new NoTimers());
         authorizer.onImage(delta.at(1));
         return authorizer;
     }

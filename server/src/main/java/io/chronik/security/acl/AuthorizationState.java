@@ -65,7 +65,8 @@ public record AuthorizationState(String mode, boolean enabled, boolean exemptsAn
             return new AclPolicy.Verdict(true, "chronik.security is optional: ACLs do not apply to plaintext clients");
         AclOperation wider = permission.orOnCluster();
         if (wider != null) {
-            AclPolicy.Verdict onCluster = policy.decide(principal, host, wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+            AclPolicy.Verdict onCluster =
+                    policy.decide(principal, host, wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
             if (onCluster.allowed()) return onCluster;
         }
         AclPolicy.Verdict verdict = policy.decide(principal, host, permission.operation(), permission.type(), name);

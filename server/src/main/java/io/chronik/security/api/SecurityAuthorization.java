@@ -4,24 +4,27 @@ import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
+import io.chronik.server.authorization.Requirement;
+import io.chronik.server.authorization.Requirement.WhenDenied;
 import io.chronik.server.net.ClientConnection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
+import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;
+import org.apache.kafka.common.message.DescribeDelegationTokenResponseData.DescribedDelegationToken;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.apache.kafka.common.message.DescribeDelegationTokenResponseData.DescribedDelegationToken;
-import io.chronik.server.authorization.Requirement.WhenDenied;
 
 /// The permissions that requests about ACLs, users, quotas and delegation tokens require.
 public final class SecurityAuthorization {
     private static final Permission CREATE_TOKENS = Permission.of(ResourceType.USER, AclOperation.CREATE_TOKENS);
     private static final Permission DESCRIBE_TOKENS = Permission.of(ResourceType.USER, AclOperation.DESCRIBE_TOKENS);
-    private static final Permission DESCRIBE_TOKEN = Permission.of(ResourceType.DELEGATION_TOKEN, AclOperation.DESCRIBE);
+    private static final Permission DESCRIBE_TOKEN =
+            Permission.of(ResourceType.DELEGATION_TOKEN, AclOperation.DESCRIBE);
 
     private SecurityAuthorization() {}
 
@@ -55,7 +58,10 @@ public final class SecurityAuthorization {
     /// Any user may create a token for themselves. The handler rejects clients that are anonymous or authenticated
     /// with a token.
     private static ApiAuthorization<CreateDelegationTokenRequestData, ApiMessage> createToken() {
-        return ApiAuthorization.administrative(ApiKeys.CREATE_DELEGATION_TOKEN, SecurityChanges.READER, PermissionCheck.wholeRequest(CREATE_TOKENS, request -> {
+        return ApiAuthorization.administrative(
+                ApiKeys.CREATE_DELEGATION_TOKEN,
+                SecurityChanges.READER,
+                PermissionCheck.wholeRequest(CREATE_TOKENS, request -> {
                     String owner = request.data().ownerPrincipalName();
                     if (owner == null || owner.isEmpty() || !mayHaveTokens(request.connection())) return null;
                     KafkaPrincipal named = new KafkaPrincipal(request.data().ownerPrincipalType(), owner);
@@ -95,5 +101,4 @@ public final class SecurityAuthorization {
                 || permissions.isAllowed(DESCRIBE_TOKENS.on(owner.toString()))
                 || permissions.isAllowed(DESCRIBE_TOKEN.on(token.tokenId()));
     }
-
 }

@@ -1,75 +1,10 @@
 package io.chronik.security.api;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.net.ClientRequest;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AddRaftVoterRequestData;
-import org.apache.kafka.common.message.AddRaftVoterResponseData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData;
-import org.apache.kafka.common.message.AlterClientQuotasResponseData;
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.message.AlterConfigsResponseData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.CreateAclsResponseData;
-import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteAclsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
-import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
-import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
-import org.apache.kafka.common.message.UnregisterBrokerRequestData;
-import org.apache.kafka.common.message.UnregisterBrokerResponseData;
-import org.apache.kafka.common.message.UpdateFeaturesRequestData;
-import org.apache.kafka.common.message.UpdateFeaturesResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import io.chronik.server.authorization.AdminChange;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -87,6 +22,10 @@ import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
 import org.apache.kafka.common.message.CreateAclsResponseData;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
+import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.requests.DeleteAclsResponse;
@@ -100,28 +39,27 @@ final class SecurityChanges implements ChangeReader {
 
     private SecurityChanges() {}
 
-@Override
-public boolean canChange(ClientRequest request, TopicLookup topics) {
-return !(request.body().data() instanceof AlterClientQuotasRequestData alter && alter.validateOnly());
-}
+    @Override
+    public boolean canChange(ClientRequest request, TopicLookup topics) {
+        return !(request.body().data() instanceof AlterClientQuotasRequestData alter && alter.validateOnly());
+    }
 
-@Override
-public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
-return switch (response) {
-case CreateAclsResponseData data -> aclsCreated((CreateAclsRequestData) request, data);
-case DeleteAclsResponseData data -> aclsDeleted(data);
-case AlterUserScramCredentialsResponseData data ->
+    @Override
+    public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
+        return switch (response) {
+            case CreateAclsResponseData data -> aclsCreated((CreateAclsRequestData) request, data);
+            case DeleteAclsResponseData data -> aclsDeleted(data);
+            case AlterUserScramCredentialsResponseData data ->
                 credentials((AlterUserScramCredentialsRequestData) request, data);
-case AlterClientQuotasResponseData data ->
-                quotas((AlterClientQuotasRequestData) request, data);
-case CreateDelegationTokenResponseData data -> tokenCreated(data);
-case RenewDelegationTokenResponseData data ->
+            case AlterClientQuotasResponseData data -> quotas((AlterClientQuotasRequestData) request, data);
+            case CreateDelegationTokenResponseData data -> tokenCreated(data);
+            case RenewDelegationTokenResponseData data ->
                 tokenExpiry("delegation token renewed", data.expiryTimestampMs(), data.errorCode());
-case ExpireDelegationTokenResponseData data ->
+            case ExpireDelegationTokenResponseData data ->
                 tokenExpiry("delegation token expired", data.expiryTimestampMs(), data.errorCode());
-default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
-};
-}
+            default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
+        };
+    }
 
     /// The results are in the order of the request.
     private static Stream<AdminChange> aclsCreated(CreateAclsRequestData request, CreateAclsResponseData response) {
@@ -172,7 +110,8 @@ default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(
                 .with("mechanism", ScramMechanism.fromType(mechanism).mechanismName());
     }
 
-    private static Stream<AdminChange> quotas(AlterClientQuotasRequestData request, AlterClientQuotasResponseData response) {
+    private static Stream<AdminChange> quotas(
+            AlterClientQuotasRequestData request, AlterClientQuotasResponseData response) {
         Map<String, Short> errors = new HashMap<>();
         for (var entry : response.entries())
             errors.put(

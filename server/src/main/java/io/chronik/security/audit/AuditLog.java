@@ -66,7 +66,11 @@ public final class AuditLog {
                 SecurityProtocol protocol) {
             return new Entry(origin, requested, allowed, () -> {
                 AclPolicy.Verdict verdict = state.explain(
-                        origin.principal(), protocol, origin.from().getHostAddress(), requested.permission(), requested.name());
+                        origin.principal(),
+                        protocol,
+                        origin.from().getHostAddress(),
+                        requested.permission(),
+                        requested.name());
                 return verdict.allowed() == allowed ? verdict.rule() : "the ACLs changed during the request";
             });
         }

@@ -1,8 +1,8 @@
 package io.chronik.security.audit;
 
-import io.chronik.server.authorization.ChangeReader;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.ForwardedRequest;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class AuditedRequest extends ForwardedRequest {
     public AuditedRequest(ClientRequest request, ChangeReader reader, AuditLog audit, ClusterImage before) {
         super(request);
         this.reader = reader;
-this.audit = audit;
+        this.audit = audit;
         this.origin = AuditLog.Origin.of(request);
         this.before = before;
     }

@@ -1,9 +1,6 @@
 package io.chronik.security.authorization;
 
-import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.authorization.ChangeReader;
 import io.chronik.base.Lane;
-import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.security.acl.AclAuthorizer;
 import io.chronik.security.acl.AclPolicy;
@@ -13,6 +10,8 @@ import io.chronik.security.audit.AuditedRequest;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.Guard;
 import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.authorization.TopicLookup;
@@ -62,7 +61,7 @@ public final class RequestAuthorizer implements Guard, ReadAuthorizer, ImageList
     public RequestAuthorizer(NodeSettings settings, AuthorizationTable table, TopicLookup topics, Lane lane) {
         this.settings = settings;
         this.table = table;
-this.topics = topics;
+        this.topics = topics;
         this.audit = new AuditLog(lane);
         this.state = BEFORE_FIRST_IMAGE;
     }
@@ -86,7 +85,8 @@ this.topics = topics;
         ApiAuthorization<?, ?> api = table.get(request.header().apiKey());
         ChangeReader changes = api.changes();
         ApiHandler next = changes != null && changes.canChange(request, topics)
-                ? allowed -> handler.handle(new AuditedRequest(allowed, changes, audit, topics.image().get()))
+                ? allowed -> handler.handle(new AuditedRequest(
+                        allowed, changes, audit, topics.image().get()))
                 : handler;
         AuthorizationState now = state;
         if (now.enabled()) api.authorize(request, permissions(now, request, api.logsAllowed()), topics, next);
@@ -134,7 +134,10 @@ this.topics = topics;
         AuthorizationState now = state;
         boolean allowed = now.isExempt(who.principal(), who.securityProtocol())
                 || acls.allows(
-                        who, requested.permission().operation(), requested.permission().type(), requested.name());
+                        who,
+                        requested.permission().operation(),
+                        requested.permission().type(),
+                        requested.name());
         if (!allowed) {
             AuditLog.Origin origin = new AuditLog.Origin(who.principal(), who.clientAddress(), "", what);
             audit.add(AuditLog.Entry.explained(origin, requested, false, now, who.securityProtocol()));
@@ -142,7 +145,8 @@ this.topics = topics;
         return allowed;
     }
 
-    void logDenial(String what, KafkaPrincipal who, InetAddress from, ResourcePermission requested, Supplier<String> rule) {
+    void logDenial(
+            String what, KafkaPrincipal who, InetAddress from, ResourcePermission requested, Supplier<String> rule) {
         audit.add(new AuditLog.Entry(new AuditLog.Origin(who, from, "", what), requested, false, rule));
     }
 

@@ -32,7 +32,11 @@ record RequestPermissions(
         if (!allowed || logsAllowed) {
             AuditLog.Origin origin = AuditLog.Origin.of(request);
             audit.add(AuditLog.Entry.explained(
-                    origin, requested, allowed, cache.state, request.connection().protocol()));
+                    origin,
+                    requested,
+                    allowed,
+                    cache.state,
+                    request.connection().protocol()));
         }
         return allowed;
     }

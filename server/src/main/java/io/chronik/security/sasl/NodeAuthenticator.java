@@ -2,8 +2,13 @@ package io.chronik.security.sasl;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.config.Printable;
+import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.sasl.SaslConfig;
 import io.chronik.server.config.sasl.SaslConfig.Bearer;
+import io.chronik.server.config.sasl.SaslListeners;
+import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.tls.InvalidKeysException;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
@@ -17,10 +22,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A node's SASL authentication. It creates a [SaslAuthenticator] for each listener, and verifies the passwords
 /// of HTTP and console users. Thread-safe.
-public final class NodeAuthenticator implements AutoCloseable {
+public final class NodeAuthenticator implements ImageListener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeAuthenticator.class);
     private static final int KEY_BYTES = 32;
     private static final long PATIENCE_MS = 10_000;
 
@@ -44,8 +52,16 @@ public final class NodeAuthenticator implements AutoCloseable {
         new SecureRandom().nextBytes(passwordKey);
     }
 
-    /// Reads the local files that `config` names, so that a mistake fails the node's start. Blocks on the disk.
-    public static void checkFiles(SaslConfig config) throws InvalidKeysException {
+    /// Reads the listeners' SASL configuration and the local files that it names, so that a mistake fails the node's
+    /// start. Blocks on the disk.
+    public static SaslListeners readConfig(NodeConfig config) throws InvalidKeysException {
+        SaslListeners sasl = SaslListeners.read(config, System.getProperties());
+        for (SaslConfig listener : sasl.configs().values()) checkFiles(listener);
+        sasl.notices().forEach(notice -> LOG.atWarn().log(Printable.text(notice)));
+        return sasl;
+    }
+
+    private static void checkFiles(SaslConfig config) throws InvalidKeysException {
         Bearer bearer = config.bearer();
         if (bearer != null) new JwksEndpoint(bearer.keys(), bearer.keysTls()).checkFiles();
     }
@@ -105,8 +121,9 @@ public final class NodeAuthenticator implements AutoCloseable {
     }
 
     /// Closes the connections of users and tokens that have been deleted.
-    public void onCredentialsChanged() {
-        listeners.forEach(SaslAuthenticator::onCredentialsChanged);
+    @Override
+    public void onImage(ImageDelta delta) {
+        if (delta.security()) listeners.forEach(SaslAuthenticator::onCredentialsChanged);
     }
 
     /// Call this after the connections have been closed.

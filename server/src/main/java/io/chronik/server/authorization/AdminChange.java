@@ -2,9 +2,9 @@ package io.chronik.server.authorization;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
-import org.apache.kafka.common.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,9 @@ public record AdminChange(String what, Errors error, List<Detail> details) {
 
     /// The name of a topic that a message identifies by `name` or, if that is absent, by `id`. Empty if unknown.
     public static String topicName(@Nullable String name, Uuid id, ClusterImage image) {
-        return name == null || name.isEmpty() ? image.topic(id).map(TopicImage::name).orElse("") : name;
+        return name == null || name.isEmpty()
+                ? image.topic(id).map(TopicImage::name).orElse("")
+                : name;
     }
 
     /// A change that timed out or failed unexpectedly can still take effect.

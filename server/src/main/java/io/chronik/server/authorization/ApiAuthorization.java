@@ -19,19 +19,24 @@ import org.jspecify.annotations.Nullable;
 /// @param <Q> the request's data
 /// @param <A> the response's data
 public record ApiAuthorization<Q extends ApiMessage, A extends ApiMessage>(
-        ApiKeys api, List<PermissionCheck<Q, A>> checks, boolean logsAllowed, @Nullable ChangeReader changes) {
+        ApiKeys api,
+        List<PermissionCheck<Q, A>> checks,
+        boolean logsAllowed,
+        @Nullable ChangeReader changes) {
 
     /// An API for which the audit log records only denials. Without `checks`, every client may use it.
     @SafeVarargs
     @SuppressWarnings("varargs") // List.of copies the array.
-    public static <Q extends ApiMessage, A extends ApiMessage> ApiAuthorization<Q, A> of(ApiKeys api, PermissionCheck<Q, A>... checks) {
+    public static <Q extends ApiMessage, A extends ApiMessage> ApiAuthorization<Q, A> of(
+            ApiKeys api, PermissionCheck<Q, A>... checks) {
         return new ApiAuthorization<>(api, List.of(checks), false, null);
     }
 
     /// An API for which the audit log records every decision and every change.
     @SafeVarargs
     @SuppressWarnings("varargs") // List.of copies the array.
-    public static <Q extends ApiMessage, A extends ApiMessage> ApiAuthorization<Q, A> administrative(ApiKeys api, ChangeReader changes, PermissionCheck<Q, A>... checks) {
+    public static <Q extends ApiMessage, A extends ApiMessage> ApiAuthorization<Q, A> administrative(
+            ApiKeys api, ChangeReader changes, PermissionCheck<Q, A>... checks) {
         return new ApiAuthorization<>(api, List.of(checks), true, changes);
     }
 
@@ -47,7 +52,8 @@ public record ApiAuthorization<Q extends ApiMessage, A extends ApiMessage>(
     }
 
     /// Runs the checks, and passes what remains of the request to `handler`.
-    public void authorize(ClientRequest request, ClientPermissions permissions, TopicLookup topics, ApiHandler handler) {
+    public void authorize(
+            ClientRequest request, ClientPermissions permissions, TopicLookup topics, ApiHandler handler) {
         AuthorizedRequest<Q, A> authorized = new AuthorizedRequest<>(request, permissions, topics);
         for (PermissionCheck<Q, A> check : checks) {
             check.action().accept(authorized);

@@ -54,7 +54,9 @@ public final class AuthorizedRequest<Q extends ApiMessage, A extends ApiMessage>
 
     /// `NONE` if the operation is allowed, otherwise the error for the client.
     public Errors check(ResourcePermission requested) {
-        return permissions.authorize(requested) ? Errors.NONE : requested.permission().deniedError();
+        return permissions.authorize(requested)
+                ? Errors.NONE
+                : requested.permission().deniedError();
     }
 
     /// Checks a topic that the request names by id in the versions where `name` is not on the wire.

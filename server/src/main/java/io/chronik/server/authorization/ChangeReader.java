@@ -21,6 +21,8 @@ public interface ChangeReader {
 
     /// The attempted changes that took effect, or whose outcome is unknown.
     default List<AdminChange> read(ApiMessage request, ApiMessage response, ClusterImage before) {
-        return attempted(request, response, before).filter(AdminChange::mayHaveHappened).toList();
+        return attempted(request, response, before)
+                .filter(AdminChange::mayHaveHappened)
+                .toList();
     }
 }

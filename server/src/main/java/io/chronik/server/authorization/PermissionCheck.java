@@ -1,15 +1,15 @@
 package io.chronik.server.authorization;
 
-import java.util.function.BiFunction;
-import org.apache.kafka.common.acl.AclOperation;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +158,8 @@ public record PermissionCheck<Q extends ApiMessage, A extends ApiMessage>(
 
     /// Turns each rejected part into its element of the response.
     public static <P, R> List<R> toResponses(List<Rejected<P>> rejections, BiFunction<P, Errors, R> response) {
-        return rejections.stream().map(rejection -> response.apply(rejection.part(), rejection.error())).toList();
+        return rejections.stream()
+                .map(rejection -> response.apply(rejection.part(), rejection.error()))
+                .toList();
     }
 }

@@ -2,13 +2,9 @@ package io.chronik.server.tls;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.metadata.config.Printable;
-import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.sasl.SaslConfig;
-import io.chronik.server.config.sasl.SaslListeners;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.lane.Strands;
 import io.chronik.server.net.tls.Encryption;
@@ -16,20 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// A node's TLS: between nodes, as the cluster's settings say, on the HTTP port, and on each client listener. With it
-/// come the listeners' SASL configurations, which also name files with secrets.
-public record NodeTls(
-        InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, Map<Listener, Encryption> clients, SaslListeners sasl) {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
+/// All of a node's TLS: between nodes, from the cluster's settings, on the HTTP port, and on each client listener.
+public record NodeTls(InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, Map<Listener, Encryption> clients) {
 
     /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
     /// listener with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's
     /// settings. Blocks on the disk.
     public static NodeTls open(NodeConfig config, Strands strands, CertificateMeter meter) throws InvalidKeysException {
-        SaslListeners sasl = sasl(config);
         KeyFileWatcher watch = new KeyFileWatcher(strands.lane("keys"), strands.workers(), meter);
         Listener internal = config.listeners().internal();
         InterNodeTls nodes = new InterNodeTls(config.settings(), internal.name());
@@ -44,19 +34,12 @@ public record NodeTls(
             clients.put(listener, client(config.settings(), listener, ofCluster, watch));
         ofCluster.addKeyConsumer(keys -> meter.onCertificate("node", keys.expiry()));
         ofCluster.restore();
-        return new NodeTls(nodes, ofCluster, http, Map.copyOf(clients), sasl);
+        return new NodeTls(nodes, ofCluster, http, Map.copyOf(clients));
     }
 
-    /// Of one of the client listeners.
+    /// The TLS of a client listener.
     public Encryption of(Listener listener) {
         return requireNonNull(clients.get(listener));
-    }
-
-    private static SaslListeners sasl(NodeConfig config) throws InvalidKeysException {
-        SaslListeners sasl = SaslListeners.read(config, System.getProperties());
-        for (SaslConfig each : sasl.configs().values()) NodeAuthenticator.checkFiles(each);
-        sasl.notices().forEach(notice -> LOG.atWarn().log(Printable.text(notice)));
-        return sasl;
     }
 
     private static Encryption client(
@@ -69,7 +52,7 @@ public record NodeTls(
         return own;
     }
 
-    /// `https://` may have keys of its own, where settings name them; otherwise they are the node's.
+    /// An `https://` listener uses its own keys if the settings name some, and otherwise the node's.
     private static HttpTls http(NodeConfig config, ClusterTls ofCluster, KeyFileWatcher watch)
             throws InvalidKeysException {
         boolean isOn = config.listeners().http() != null;
@@ -83,8 +66,8 @@ public record NodeTls(
         return http;
     }
 
-    /// From now on the cluster's settings are applied as they change; `onRequired` runs when nothing but TLS is taken
-    /// any more.
+    /// Applies the cluster's settings whenever they change. `onRequired` runs when plaintext connections stop being
+    /// allowed.
     public void follow(MetadataService metadata, Executor workers, Runnable onRequired) {
         metadata.addListener(delta -> {
             if (delta.configs().isEmpty() && !delta.everything()) return;

@@ -2,15 +2,13 @@ package io.chronik.server.wiring;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.security.authorization.RequestAuthorizer;
+import io.chronik.security.api.SecurityApis;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.Guard;
 import io.chronik.server.api.LongRequests;
-import io.chronik.server.api.SaslHandlers;
-import io.chronik.server.api.SecurityApis;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.cluster.DescribeClusterHandler;
 import io.chronik.server.api.cluster.DescribeTopicPartitionsHandler;
@@ -36,6 +34,7 @@ import io.chronik.server.lane.Strands;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.quorum.NodeIdentity;
+import io.chronik.server.security.NodeSecurity;
 import io.chronik.server.tls.ClusterTls;
 import io.chronik.server.tls.NodeCertificateRequest;
 import io.chronik.server.watch.NodeWatch;
@@ -54,8 +53,11 @@ public record NodeApis(
         NodeCoordinators coordinators,
         NodeWatch watch,
         NodeIdentity identity) {
-    public Apis ofClients(RequestAuthorizer rights) {
-        return build(rights, rights, ground.metrics().fetched());
+    public Apis ofClients(NodeSecurity security) {
+        return build(
+                security.requestAuthorizer(),
+                security.readAuthorizer(),
+                ground.metrics().fetched());
     }
 
     /// For nodes that ask as clients do: no rule counts, and what they read is no traffic of consumers.
@@ -68,9 +70,8 @@ public record NodeApis(
         addRecords(apis, rights, fetched);
         addDescriptions(apis);
         coordinators.handlers().forEach((api, handler) -> apis.add(api, watch.seeing(api, handler)));
-        SaslHandlers.handlers().forEach(apis::add);
         SecurityApis security = new SecurityApis(metadata, config().settings());
-        Map<ApiKeys, ApiHandler> admin = security.guarded(new ControllerHandlers(metadata).ofClients());
+        Map<ApiKeys, ApiHandler> admin = new ControllerHandlers(metadata).ofClients();
         admin.putAll(security.handlers());
         admin.putAll(new ConfigApis(metadata, config(), ownSettings(), workers()).handlers());
         admin.forEach(apis::add);

@@ -1,19 +1,19 @@
 package io.chronik.security.authorization;
 
-import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.AuthorizationTable;
-import io.chronik.server.authorization.ChangeReader;
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
@@ -38,11 +38,15 @@ class AdminChangesTest {
 
     @Test
     void everyAuditedApiHasAReaderThatUnderstandsIt() {
-        List<ApiKeys> audited = TABLE.entries().stream().filter(entry -> entry.changes() != null).map(ApiAuthorization::api).toList();
+        List<ApiKeys> audited = TABLE.entries().stream()
+                .filter(entry -> entry.changes() != null)
+                .map(ApiAuthorization::api)
+                .toList();
 
         assertThat(audited).hasSize(24);
         for (ApiKeys api : audited)
-            assertThat(reader(api).read(api.messageType.newRequest(), api.messageType.newResponse(), ClusterImage.EMPTY))
+            assertThat(reader(api)
+                            .read(api.messageType.newRequest(), api.messageType.newResponse(), ClusterImage.EMPTY))
                     .as(api.name)
                     .hasSizeLessThan(2);
     }
@@ -102,16 +106,18 @@ class AdminChangesTest {
     void aConsumersCommitIsNoAdministrativeChange() {
         OffsetCommitRequestData commit = new OffsetCommitRequestData().setGroupId("billing");
 
-        assertThat(reader(ApiKeys.OFFSET_COMMIT).canChange(
-                        new RecordedRequest(
-                                RecordedRequest.received(ApiKeys.OFFSET_COMMIT, 9, commit), new RecordedConnection()),
-                        new TopicLookup(() -> ClusterImage.EMPTY, true)))
+        assertThat(reader(ApiKeys.OFFSET_COMMIT)
+                        .canChange(
+                                new RecordedRequest(
+                                        RecordedRequest.received(ApiKeys.OFFSET_COMMIT, 9, commit),
+                                        new RecordedConnection()),
+                                new TopicLookup(() -> ClusterImage.EMPTY, true)))
                 .isFalse();
     }
 
     private static ChangeReader reader(ApiKeys api) {
-return Objects.requireNonNull(TABLE.get(api).changes());
-}
+        return Objects.requireNonNull(TABLE.get(api).changes());
+    }
 
     private static String text(AdminChange change) {
         return change.details().stream()

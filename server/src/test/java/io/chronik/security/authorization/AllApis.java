@@ -14,8 +14,14 @@ final class AllApis {
 
     static AuthorizationTable table() {
         AuthorizationTable table = new AuthorizationTable();
-        Stream.of(CoreAuthorization.all(), GroupAuthorization.all(), OffsetAuthorization.all(), TransactionAuthorization.all(), SecurityAuthorization.all())
-                .flatMap(entries -> entries).forEach(table::add);
+        Stream.of(
+                        CoreAuthorization.all(),
+                        GroupAuthorization.all(),
+                        OffsetAuthorization.all(),
+                        TransactionAuthorization.all(),
+                        SecurityAuthorization.all())
+                .flatMap(entries -> entries)
+                .forEach(table::add);
         return table;
     }
 }

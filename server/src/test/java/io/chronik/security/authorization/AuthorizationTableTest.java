@@ -1,13 +1,13 @@
 package io.chronik.security.authorization;
 
-import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.api.Apis;
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.lane.VirtualTime;
 import java.io.IOException;
@@ -63,7 +63,8 @@ class AuthorizationTableTest {
     void anApiWithoutAnEntryCannotBeServedToClients() {
         RequestAuthorizer authorizer = new RequestAuthorizer(
                 new NodeSettings(new KafkaConfigCatalog(), Map.of()),
-                AllApis.table(), new TopicLookup(() -> ClusterImage.EMPTY, true),
+                AllApis.table(),
+                new TopicLookup(() -> ClusterImage.EMPTY, true),
                 new VirtualTime().lane());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Apis.Builder(authorizer).add(ApiKeys.SHARE_FETCH, _ -> {}))

@@ -1,12 +1,12 @@
 package io.chronik.security.authorization;
 
-import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.http.PageRights;
 import io.chronik.server.http.PageRights.Answer;
@@ -32,7 +32,8 @@ class HttpAuthorizerTest {
     private static PageRights pages(Map<String, String> settings, AclBinding... acls) {
         RequestAuthorizer authorizer = new RequestAuthorizer(
                 new NodeSettings(new KafkaConfigCatalog(), settings),
-                AllApis.table(), new TopicLookup(() -> ClusterImage.EMPTY, true),
+                AllApis.table(),
+                new TopicLookup(() -> ClusterImage.EMPTY, true),
                 new VirtualTime().lane());
         ImageDelta.Builder delta = new ImageDelta.Builder(ClusterImage.EMPTY);
         delta.apply(new SecurityCommand.AddAcls(List.of(acls)));

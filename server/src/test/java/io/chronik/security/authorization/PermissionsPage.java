@@ -34,7 +34,8 @@ final class PermissionsPage {
     private PermissionsPage() {}
 
     static String render() {
-        return HEAD + AllApis.table().entries().stream()
+        return HEAD
+                + AllApis.table().entries().stream()
                         .sorted(Comparator.comparing(entry -> entry.api().name))
                         .map(PermissionsPage::rows)
                         .collect(Collectors.joining());
@@ -45,12 +46,14 @@ final class PermissionsPage {
         if (entry.requirements().isEmpty()) return "| " + api + " | none | |\n";
         StringBuilder rows = new StringBuilder();
         for (Requirement requirement : entry.requirements().stream().distinct().toList())
-            rows.append("| %s | %s | %s |\n".formatted(api, permission(requirement.permission()), whenDenied(requirement)));
+            rows.append(
+                    "| %s | %s | %s |\n".formatted(api, permission(requirement.permission()), whenDenied(requirement)));
         return rows.toString();
     }
 
     private static String permission(Permission permission) {
-        String alternative = permission.orOnCluster() == null ? "" : " or `" + permission.orOnCluster() + "` on the cluster";
+        String alternative =
+                permission.orOnCluster() == null ? "" : " or `" + permission.orOnCluster() + "` on the cluster";
         return "`" + permission.operation() + "` on the " + resource(permission) + alternative;
     }
 

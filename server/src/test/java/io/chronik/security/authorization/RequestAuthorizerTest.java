@@ -1,6 +1,5 @@
 package io.chronik.security.authorization;
 
-import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
@@ -12,6 +11,7 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.security.audit.AuditLog;
+import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.lane.VirtualTime;
@@ -92,7 +92,10 @@ class RequestAuthorizerTest {
 
     private void begin(Map<String, String> settings) {
         authorizer = new RequestAuthorizer(
-                new NodeSettings(new KafkaConfigCatalog(), settings), AllApis.table(), new TopicLookup(() -> image, true), time.lane());
+                new NodeSettings(new KafkaConfigCatalog(), settings),
+                AllApis.table(),
+                new TopicLookup(() -> image, true),
+                time.lane());
     }
 
     private void apply(Command... commands) {

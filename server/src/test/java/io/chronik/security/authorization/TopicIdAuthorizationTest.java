@@ -1,7 +1,5 @@
 package io.chronik.security.authorization;
 
-import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.TopicLookup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -13,6 +11,8 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadReplicas;
@@ -107,7 +107,8 @@ class TopicIdAuthorizationTest {
             new NodeSettings(
                     new KafkaConfigCatalog(),
                     Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")),
-            AllApis.table(), new TopicLookup(() -> image, true),
+            AllApis.table(),
+            new TopicLookup(() -> image, true),
             time.lane());
 
     /// Runs once, after the fetch handler's next look at the metadata.
@@ -170,7 +171,7 @@ class TopicIdAuthorizationTest {
         // When
         Set<String> onTheWire = new TreeSet<>();
         for (ApiAuthorization<?, ?> entry : AllApis.table().entries()) {
-ApiKeys api = entry.api();
+            ApiKeys api = entry.api();
             for (int version = api.oldestVersion(); version <= api.latestVersion(false); version++) {
                 for (String field : uuidFields(api.messageType.requestSchemas()[version], "")) {
                     String name = api + " " + field.substring(1);

@@ -1,9 +1,10 @@
 package io.chronik.security.sasl;
 
+import io.chronik.security.api.SaslHandlers;
+import io.chronik.security.sasl.SaslMechanism.Callbacks;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
 import io.chronik.server.api.Guard;
-import io.chronik.server.api.SaslHandlers;
 import io.chronik.server.config.sasl.SaslConfig;
 import io.chronik.server.net.NetListener;
 import io.chronik.server.net.NetSettings;

@@ -1,34 +1,26 @@
 package io.chronik.server.authorization.core;
 
-import io.chronik.server.authorization.ChangeReader;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
 import io.chronik.server.authorization.ApiAuthorization;
-import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
 import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import io.chronik.server.authorization.ResourcePermission;
-import io.chronik.server.net.ClientConnection;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
-import org.apache.kafka.common.message.DescribeDelegationTokenResponseData;
-import org.apache.kafka.common.message.DescribeDelegationTokenResponseData.DescribedDelegationToken;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData.Coordinator;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
 
 /// The permissions that cluster-wide requests and FindCoordinator require.
@@ -75,7 +67,8 @@ final class ClusterApiAuthorization {
                 return;
             }
             List<String> keys = request.data().coordinatorKeys();
-            List<Rejected<String>> rejections = PermissionCheck.removeDenied(keys, (key, _) -> keyOf(type, key), request);
+            List<Rejected<String>> rejections =
+                    PermissionCheck.removeDenied(keys, (key, _) -> keyOf(type, key), request);
             if (rejections.isEmpty()) return;
             request.restoreOnFailure(() -> rejections.forEach(rejection -> keys.add(rejection.part())));
             if (keys.isEmpty()) request.skipHandler();
@@ -96,8 +89,4 @@ final class ClusterApiAuthorization {
         if (type == CoordinatorType.GROUP.id()) return DESCRIBE_GROUP.on(key);
         return type == CoordinatorType.TRANSACTION.id() ? DESCRIBE_TRANSACTION.on(key) : null;
     }
-
-
-
-
 }

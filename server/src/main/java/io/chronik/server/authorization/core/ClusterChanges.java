@@ -1,74 +1,6 @@
 package io.chronik.server.authorization.core;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.server.authorization.ChangeReader;
-import io.chronik.server.authorization.TopicLookup;
-import io.chronik.server.net.ClientRequest;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AddRaftVoterRequestData;
-import org.apache.kafka.common.message.AddRaftVoterResponseData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData;
-import org.apache.kafka.common.message.AlterClientQuotasResponseData;
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.message.AlterConfigsResponseData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.CreateAclsResponseData;
-import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteAclsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
-import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
-import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
-import org.apache.kafka.common.message.UnregisterBrokerRequestData;
-import org.apache.kafka.common.message.UnregisterBrokerResponseData;
-import org.apache.kafka.common.message.UpdateFeaturesRequestData;
-import org.apache.kafka.common.message.UpdateFeaturesResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import org.apache.kafka.common.protocol.Errors;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.ConfigKey;
@@ -76,17 +8,28 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.configs.ConfigMessages.Wanted;
 import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ChangeReader;
+import io.chronik.server.authorization.TopicLookup;
+import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
+import org.apache.kafka.common.message.AddRaftVoterResponseData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
+import org.apache.kafka.common.message.UnregisterBrokerRequestData;
+import org.apache.kafka.common.message.UnregisterBrokerResponseData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Reads the changes to configs, features, nodes and voters for the audit log.
@@ -97,34 +40,32 @@ final class ClusterChanges implements ChangeReader {
 
     private ClusterChanges() {}
 
-@Override
-public boolean canChange(ClientRequest request, TopicLookup topics) {
-return switch (request.body().data()) {
-case AlterConfigsRequestData alter -> !alter.validateOnly();
-case IncrementalAlterConfigsRequestData alter -> !alter.validateOnly();
-case UpdateFeaturesRequestData update -> !update.validateOnly();
-default -> true;
-};
-}
+    @Override
+    public boolean canChange(ClientRequest request, TopicLookup topics) {
+        return switch (request.body().data()) {
+            case AlterConfigsRequestData alter -> !alter.validateOnly();
+            case IncrementalAlterConfigsRequestData alter -> !alter.validateOnly();
+            case UpdateFeaturesRequestData update -> !update.validateOnly();
+            default -> true;
+        };
+    }
 
-@Override
-public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
-return switch (response) {
-case AlterConfigsResponseData data -> configs((AlterConfigsRequestData) request, data);
-case IncrementalAlterConfigsResponseData data ->
+    @Override
+    public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
+        return switch (response) {
+            case AlterConfigsResponseData data -> configs((AlterConfigsRequestData) request, data);
+            case IncrementalAlterConfigsResponseData data ->
                 configs((IncrementalAlterConfigsRequestData) request, data);
-case UpdateFeaturesResponseData data -> features((UpdateFeaturesRequestData) request, data);
-case UnregisterBrokerResponseData data ->
-                node(
-                        "node unregistered", ((UnregisterBrokerRequestData) request).brokerId(), data.errorCode());
-case AddRaftVoterResponseData data ->
+            case UpdateFeaturesResponseData data -> features((UpdateFeaturesRequestData) request, data);
+            case UnregisterBrokerResponseData data ->
+                node("node unregistered", ((UnregisterBrokerRequestData) request).brokerId(), data.errorCode());
+            case AddRaftVoterResponseData data ->
                 node("voter added", ((AddRaftVoterRequestData) request).voterId(), data.errorCode());
-case RemoveRaftVoterResponseData data ->
-                node(
-                        "voter removed", ((RemoveRaftVoterRequestData) request).voterId(), data.errorCode());
-default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
-};
-}
+            case RemoveRaftVoterResponseData data ->
+                node("voter removed", ((RemoveRaftVoterRequestData) request).voterId(), data.errorCode());
+            default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
+        };
+    }
 
     private static Stream<AdminChange> configs(AlterConfigsRequestData request, AlterConfigsResponseData response) {
         Map<ConfigResource, Short> errors = new HashMap<>();
@@ -174,7 +115,8 @@ default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(
         return isSecret ? "[hidden]" : value;
     }
 
-    private static Stream<AdminChange> features(UpdateFeaturesRequestData request, UpdateFeaturesResponseData response) {
+    private static Stream<AdminChange> features(
+            UpdateFeaturesRequestData request, UpdateFeaturesResponseData response) {
         return request.featureUpdates().stream().map(update -> {
             var result = response.results().find(update.feature());
             boolean isOwn = result != null && response.errorCode() == Errors.NONE.code();

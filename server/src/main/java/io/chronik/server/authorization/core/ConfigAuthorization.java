@@ -41,7 +41,8 @@ final class ConfigAuthorization {
                 describe(),
                 alter(),
                 alterIncrementally(),
-                ApiAuthorization.of(ApiKeys.LIST_CONFIG_RESOURCES, PermissionCheck.onCluster(AclOperation.DESCRIBE_CONFIGS)));
+                ApiAuthorization.of(
+                        ApiKeys.LIST_CONFIG_RESOURCES, PermissionCheck.onCluster(AclOperation.DESCRIBE_CONFIGS)));
     }
 
     /// Null for an unknown resource type, which the handler rejects.
@@ -74,7 +75,9 @@ final class ConfigAuthorization {
     }
 
     private static ApiAuthorization<AlterConfigsRequestData, AlterConfigsResponseData> alter() {
-        return ApiAuthorization.administrative(ApiKeys.ALTER_CONFIGS, ClusterChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.ALTER_CONFIGS,
+                ClusterChanges.READER,
                 PermissionCheck.eachPart(
                         ALTER,
                         AlterConfigsRequestData::resources,
@@ -93,7 +96,9 @@ final class ConfigAuthorization {
 
     private static ApiAuthorization<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData>
             alterIncrementally() {
-        return ApiAuthorization.administrative(ApiKeys.INCREMENTAL_ALTER_CONFIGS, ClusterChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.INCREMENTAL_ALTER_CONFIGS,
+                ClusterChanges.READER,
                 PermissionCheck.eachPart(
                         ALTER,
                         IncrementalAlterConfigsRequestData::resources,

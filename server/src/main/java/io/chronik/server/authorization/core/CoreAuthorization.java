@@ -8,7 +8,12 @@ public final class CoreAuthorization {
     private CoreAuthorization() {}
 
     public static Stream<ApiAuthorization<?, ?>> all() {
-        return Stream.of(RecordAuthorization.all(), TopicAuthorization.all(), MetadataAuthorization.all(), ConfigAuthorization.all(), ClusterApiAuthorization.all())
+        return Stream.of(
+                        RecordAuthorization.all(),
+                        TopicAuthorization.all(),
+                        MetadataAuthorization.all(),
+                        ConfigAuthorization.all(),
+                        ClusterApiAuthorization.all())
                 .flatMap(entries -> entries);
     }
 }

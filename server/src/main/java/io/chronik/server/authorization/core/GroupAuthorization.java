@@ -112,8 +112,10 @@ public final class GroupAuthorization {
                         DESCRIBE,
                         DescribeGroupsRequestData::groups,
                         groupId -> groupId,
-                        (DescribeGroupsResponseData response, List<Rejected<String>> rejections) -> response.setGroups(
-                                concat(response.groups(), toResponses(rejections, DescribeGroupsResponse::groupError)))),
+                        (DescribeGroupsResponseData response, List<Rejected<String>> rejections) ->
+                                response.setGroups(concat(
+                                        response.groups(),
+                                        toResponses(rejections, DescribeGroupsResponse::groupError)))),
                 new PermissionCheck<>(List.of(), request -> {
                     if (!request.data().includeAuthorizedOperations()) return;
                     request.editResponse(response -> response.groups().stream()
@@ -169,7 +171,9 @@ public final class GroupAuthorization {
     }
 
     private static ApiAuthorization<DeleteGroupsRequestData, DeleteGroupsResponseData> delete() {
-        return ApiAuthorization.administrative(ApiKeys.DELETE_GROUPS, GroupChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.DELETE_GROUPS,
+                GroupChanges.READER,
                 PermissionCheck.eachPart(
                         DELETE,
                         DeleteGroupsRequestData::groupsNames,

@@ -8,72 +8,16 @@ import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AddRaftVoterRequestData;
-import org.apache.kafka.common.message.AddRaftVoterResponseData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData;
-import org.apache.kafka.common.message.AlterClientQuotasResponseData;
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.message.AlterConfigsResponseData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.CreateAclsResponseData;
-import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
-import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
-import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
-import org.apache.kafka.common.message.UnregisterBrokerRequestData;
-import org.apache.kafka.common.message.UnregisterBrokerResponseData;
-import org.apache.kafka.common.message.UpdateFeaturesRequestData;
-import org.apache.kafka.common.message.UpdateFeaturesResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the changes to groups and their offsets for the audit log.
 final class GroupChanges implements ChangeReader {
@@ -81,10 +25,11 @@ final class GroupChanges implements ChangeReader {
 
     private GroupChanges() {}
 
-@Override
-public boolean canChange(ClientRequest request, TopicLookup topics) {
-return !(request.body().data() instanceof OffsetCommitRequestData commit) || isReset(commit, request.header().clientId());
-}
+    @Override
+    public boolean canChange(ClientRequest request, TopicLookup topics) {
+        return !(request.body().data() instanceof OffsetCommitRequestData commit)
+                || isReset(commit, request.header().clientId());
+    }
 
     /// On the wire, resetting offsets looks like the commit of a consumer that assigns its own partitions. So resets
     /// are recognized by the default client ids of Kafka's admin client, the CLI and the console.
@@ -96,16 +41,15 @@ return !(request.body().data() instanceof OffsetCommitRequestData commit) || isR
                         || clientId.equals("chronik-console"));
     }
 
-@Override
-public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
-return switch (response) {
-case DeleteGroupsResponseData data -> groupsDeleted(data);
-case OffsetDeleteResponseData data -> offsetsDeleted((OffsetDeleteRequestData) request, data);
-case OffsetCommitResponseData data ->
-                offsetsReset((OffsetCommitRequestData) request, data, before);
-default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
-};
-}
+    @Override
+    public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
+        return switch (response) {
+            case DeleteGroupsResponseData data -> groupsDeleted(data);
+            case OffsetDeleteResponseData data -> offsetsDeleted((OffsetDeleteRequestData) request, data);
+            case OffsetCommitResponseData data -> offsetsReset((OffsetCommitRequestData) request, data, before);
+            default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
+        };
+    }
 
     private static Stream<AdminChange> groupsDeleted(DeleteGroupsResponseData response) {
         return response.results().stream()
@@ -113,7 +57,8 @@ default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(
     }
 
     /// An error of the whole request comes without topics.
-    private static Stream<AdminChange> offsetsDeleted(OffsetDeleteRequestData request, OffsetDeleteResponseData response) {
+    private static Stream<AdminChange> offsetsDeleted(
+            OffsetDeleteRequestData request, OffsetDeleteResponseData response) {
         if (response.errorCode() != Errors.NONE.code())
             return Stream.of(
                     AdminChange.of("offset deleted", response.errorCode()).with("group", request.groupId()));
@@ -143,5 +88,4 @@ default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(
                             .with("offset", offsets.get(new TopicPartition(name, partition.partitionIndex()))));
         });
     }
-
 }

@@ -56,8 +56,8 @@ final class MetadataAuthorization {
                 SHOWS_OPERATIONS);
         return ApiAuthorization.of(ApiKeys.METADATA, new PermissionCheck<>(requirements, request -> {
             if (((MetadataRequest) request.body()).isAllTopics())
-                request.editResponse(response ->
-                        response.topics().removeIf(topic -> !request.permissions().isAllowed(DESCRIBE.on(topic.name()))));
+                request.editResponse(response -> response.topics()
+                        .removeIf(topic -> !request.permissions().isAllowed(DESCRIBE.on(topic.name()))));
             else checkTopics(request, request.data().topics());
             request.editResponse(response -> {
                 if (asksForCluster(request.data()))
@@ -89,7 +89,9 @@ final class MetadataAuthorization {
         boolean asksForAll = topics.isEmpty() && request.version() == 0;
         request.editResponse(response -> {
             if (asksForAll) response.topics().clear();
-            rejections.stream().distinct().forEach(rejection -> response.topics().add(rejected(rejection.part(), rejection.error())));
+            rejections.stream()
+                    .distinct()
+                    .forEach(rejection -> response.topics().add(rejected(rejection.part(), rejection.error())));
         });
     }
 

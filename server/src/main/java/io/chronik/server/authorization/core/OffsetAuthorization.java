@@ -13,12 +13,6 @@ import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
-import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
-import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
-import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
-import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
-import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -42,18 +36,25 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
+import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetCommitResponse;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
+import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// The permissions that committing, fetching and deleting offsets require. A client sees the offsets of only those
 /// topics that it may describe.
 public final class OffsetAuthorization {
     private static final short FIRST_WITH_GROUPS = 8;
-    private static final Permission WRITE_TRANSACTION = Permission.of(ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE);
+    private static final Permission WRITE_TRANSACTION =
+            Permission.of(ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE);
     private static final Permission READ_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.READ);
     private static final Permission DESCRIBE_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
 
@@ -78,8 +79,8 @@ public final class OffsetAuthorization {
                                 topic.name(),
                                 topic.topicId()),
                         false,
-                        (response, rejections) -> response.setTopics(
-                                concat(toResponses(rejections, OffsetAuthorization::rejectedTopic), response.topics()))));
+                        (response, rejections) -> response.setTopics(concat(
+                                toResponses(rejections, OffsetAuthorization::rejectedTopic), response.topics()))));
     }
 
     private static OffsetCommitResponseTopic rejectedTopic(OffsetCommitRequestTopic topic, Errors error) {
@@ -97,7 +98,8 @@ public final class OffsetAuthorization {
         return ApiAuthorization.of(
                 ApiKeys.TXN_OFFSET_COMMIT,
                 PermissionCheck.wholeRequest(
-                        WRITE_TRANSACTION, request -> WRITE_TRANSACTION.on(request.data().transactionalId())),
+                        WRITE_TRANSACTION,
+                        request -> WRITE_TRANSACTION.on(request.data().transactionalId())),
                 PermissionCheck.wholeRequest(
                         GroupAuthorization.READ,
                         request -> GroupAuthorization.READ.on(request.data().groupId())),
@@ -110,8 +112,8 @@ public final class OffsetAuthorization {
                                 topic.name(),
                                 topic.topicId()),
                         false,
-                        (response, rejections) -> response.setTopics(
-                                concat(toResponses(rejections, OffsetAuthorization::rejectedTxnTopic), response.topics()))));
+                        (response, rejections) -> response.setTopics(concat(
+                                toResponses(rejections, OffsetAuthorization::rejectedTxnTopic), response.topics()))));
     }
 
     private static TxnOffsetCommitResponseTopic rejectedTxnTopic(TxnOffsetCommitRequestTopic topic, Errors error) {
@@ -127,7 +129,9 @@ public final class OffsetAuthorization {
 
     /// A group-level error applies to the whole request, so no topics are added to such a response.
     private static ApiAuthorization<OffsetDeleteRequestData, OffsetDeleteResponseData> delete() {
-        return ApiAuthorization.administrative(ApiKeys.OFFSET_DELETE, GroupChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.OFFSET_DELETE,
+                GroupChanges.READER,
                 PermissionCheck.wholeRequest(
                         GroupAuthorization.DELETE,
                         request -> GroupAuthorization.DELETE.on(request.data().groupId())),
@@ -215,7 +219,9 @@ public final class OffsetAuthorization {
         if (groups.isEmpty()) request.skipHandler();
         request.editResponse(response -> response.setGroups(concat(
                 response.groups(),
-                toResponses(rejections, (group, error) -> OffsetFetchResponse.groupError(group, error, request.version())))));
+                toResponses(
+                        rejections,
+                        (group, error) -> OffsetFetchResponse.groupError(group, error, request.version())))));
     }
 
     private static BiConsumer<OffsetFetchResponseGroup, ClientPermissions> checkTopics(
@@ -232,7 +238,8 @@ public final class OffsetAuthorization {
         boolean byId = OffsetFetchRequest.useTopicIds(request.version());
         List<Rejected<OffsetFetchRequestTopics>> rejections = PermissionCheck.removeFailing(
                 topics, (topic, _) -> request.checkTopic(DESCRIBE_TOPIC, byId, topic.name(), topic.topicId()), request);
-        if (!rejections.isEmpty()) request.restoreOnFailure(() -> rejections.forEach(rejection -> topics.add(rejection.part())));
+        if (!rejections.isEmpty())
+            request.restoreOnFailure(() -> rejections.forEach(rejection -> topics.add(rejection.part())));
         return (response, _) -> {
             if (rejections.isEmpty() || response.errorCode() != Errors.NONE.code()) return;
             response.setTopics(concat(

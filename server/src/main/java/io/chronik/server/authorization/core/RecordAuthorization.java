@@ -10,7 +10,6 @@ import io.chronik.server.authorization.PermissionCheck.Rejected;
 import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
@@ -40,7 +39,6 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteRecordsResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
@@ -85,8 +83,9 @@ final class RecordAuthorization {
                                         .setPartitionResponses(rejection.part().partitionData().stream()
                                                 .map(partition -> new PartitionProduceResponse()
                                                         .setIndex(partition.index())
-                                                        .setErrorCode(
-                                                                rejection.error().code())
+                                                        .setErrorCode(rejection
+                                                                .error()
+                                                                .code())
                                                         .setBaseOffset(ProduceResponse.INVALID_OFFSET))
                                                 .toList())))));
     }
@@ -140,7 +139,9 @@ final class RecordAuthorization {
     }
 
     private static ApiAuthorization<?, ?> deleteRecords() {
-        return ApiAuthorization.administrative(ApiKeys.DELETE_RECORDS, TopicChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.DELETE_RECORDS,
+                TopicChanges.READER,
                 PermissionCheck.eachPart(
                         DELETE,
                         DeleteRecordsRequestData::topics,
@@ -186,5 +187,4 @@ final class RecordAuthorization {
                                                                         .setErrorMessage(error.message()))
                                                                 .toList()))))));
     }
-
 }

@@ -50,7 +50,9 @@ final class TopicAuthorization {
     }
 
     private static ApiAuthorization<CreateTopicsRequestData, CreateTopicsResponseData> create() {
-        return ApiAuthorization.administrative(ApiKeys.CREATE_TOPICS, TopicChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.CREATE_TOPICS,
+                TopicChanges.READER,
                 PermissionCheck.eachPart(
                         List.of(CREATE),
                         CreateTopicsRequestData::topics,
@@ -91,14 +93,17 @@ final class TopicAuthorization {
     private static ApiAuthorization<DeleteTopicsRequestData, DeleteTopicsResponseData> delete() {
         List<Requirement> requirements = List.of(
                 new Requirement(DELETE, WhenDenied.REJECT_PART), new Requirement(DESCRIBE, WhenDenied.REJECT_PART));
-        return ApiAuthorization.administrative(ApiKeys.DELETE_TOPICS, TopicChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.DELETE_TOPICS,
+                TopicChanges.READER,
                 PermissionCheck.eachPartChecked(
                         List.of(DELETE),
                         DeleteTopicsRequestData::topicNames,
                         TopicAuthorization::checkDeletionByName,
                         false,
                         (response, rejections) -> response.responses()
-                                .addAll(toResponses(rejections, (name, error) -> rejected(name, Uuid.ZERO_UUID, error)))),
+                                .addAll(toResponses(
+                                        rejections, (name, error) -> rejected(name, Uuid.ZERO_UUID, error)))),
                 new PermissionCheck<>(requirements, request -> {
                     List<DeleteTopicState> all = request.data().topics();
                     List<Rejected<DeleteTopicState>> rejections =
@@ -147,7 +152,9 @@ final class TopicAuthorization {
     }
 
     private static ApiAuthorization<CreatePartitionsRequestData, CreatePartitionsResponseData> createPartitions() {
-        return ApiAuthorization.administrative(ApiKeys.CREATE_PARTITIONS, TopicChanges.READER,
+        return ApiAuthorization.administrative(
+                ApiKeys.CREATE_PARTITIONS,
+                TopicChanges.READER,
                 PermissionCheck.eachPart(
                         ALTER,
                         CreatePartitionsRequestData::topics,

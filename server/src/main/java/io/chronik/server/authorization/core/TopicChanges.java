@@ -1,76 +1,10 @@
 package io.chronik.server.authorization.core;
 
+import io.chronik.metadata.ClusterImage;
+import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.net.ClientRequest;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AddRaftVoterRequestData;
-import org.apache.kafka.common.message.AddRaftVoterResponseData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData;
-import org.apache.kafka.common.message.AlterClientQuotasResponseData;
-import org.apache.kafka.common.message.AlterConfigsRequestData;
-import org.apache.kafka.common.message.AlterConfigsResponseData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.CreateAclsResponseData;
-import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteAclsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
-import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
-import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
-import org.apache.kafka.common.message.RemoveRaftVoterResponseData;
-import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
-import org.apache.kafka.common.message.UnregisterBrokerRequestData;
-import org.apache.kafka.common.message.UnregisterBrokerResponseData;
-import org.apache.kafka.common.message.UpdateFeaturesRequestData;
-import org.apache.kafka.common.message.UpdateFeaturesResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ApiMessage;
-import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsResponseData;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
-import org.apache.kafka.common.message.DeleteRecordsResponseData;
-import org.apache.kafka.common.message.DeleteTopicsResponseData;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.message.ElectLeadersResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.TopicImage;
-import io.chronik.server.authorization.AdminChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,21 +16,17 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.DeleteGroupsResponseData;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
-import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
-import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
-import org.apache.kafka.common.message.WriteTxnMarkersResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
 
 /// Reads the changes to topics, partitions and records for the audit log.
 final class TopicChanges implements ChangeReader {
@@ -104,15 +34,15 @@ final class TopicChanges implements ChangeReader {
 
     private TopicChanges() {}
 
-@Override
-public boolean canChange(ClientRequest request, TopicLookup topics) {
-return switch (request.body().data()) {
-case MetadataRequestData metadata -> createsTopics(metadata, topics);
-case CreateTopicsRequestData create -> !create.validateOnly();
-case CreatePartitionsRequestData create -> !create.validateOnly();
-default -> true;
-};
-}
+    @Override
+    public boolean canChange(ClientRequest request, TopicLookup topics) {
+        return switch (request.body().data()) {
+            case MetadataRequestData metadata -> createsTopics(metadata, topics);
+            case CreateTopicsRequestData create -> !create.validateOnly();
+            case CreatePartitionsRequestData create -> !create.validateOnly();
+            default -> true;
+        };
+    }
 
     private static boolean createsTopics(MetadataRequestData request, TopicLookup topics) {
         return topics.autoCreate()
@@ -123,20 +53,20 @@ default -> true;
                         .anyMatch(topic -> !topics.hasTopic(topic.name()));
     }
 
-@Override
-public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
-return switch (response) {
-case MetadataResponseData data -> autoCreated(data, before);
-case CreateTopicsResponseData data -> created(data);
-case DeleteTopicsResponseData data -> deleted(data, before);
-case CreatePartitionsResponseData data -> grown((CreatePartitionsRequestData) request, data);
-case DeleteRecordsResponseData data -> recordsDeleted(data);
-case AlterPartitionReassignmentsResponseData data ->
+    @Override
+    public Stream<AdminChange> attempted(ApiMessage request, ApiMessage response, ClusterImage before) {
+        return switch (response) {
+            case MetadataResponseData data -> autoCreated(data, before);
+            case CreateTopicsResponseData data -> created(data);
+            case DeleteTopicsResponseData data -> deleted(data, before);
+            case CreatePartitionsResponseData data -> grown((CreatePartitionsRequestData) request, data);
+            case DeleteRecordsResponseData data -> recordsDeleted(data);
+            case AlterPartitionReassignmentsResponseData data ->
                 reassigned((AlterPartitionReassignmentsRequestData) request, data);
-case ElectLeadersResponseData data -> elected((ElectLeadersRequestData) request, data);
-default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
-};
-}
+            case ElectLeadersResponseData data -> elected((ElectLeadersRequestData) request, data);
+            default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(request.apiKey()));
+        };
+    }
 
     private static Stream<AdminChange> created(CreateTopicsResponseData response) {
         return response.topics().stream()
@@ -164,7 +94,8 @@ default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(
                         .with("topicId", topic.topicId()));
     }
 
-    private static Stream<AdminChange> grown(CreatePartitionsRequestData request, CreatePartitionsResponseData response) {
+    private static Stream<AdminChange> grown(
+            CreatePartitionsRequestData request, CreatePartitionsResponseData response) {
         Map<String, Integer> counts = new HashMap<>();
         request.topics().forEach(topic -> counts.put(topic.name(), topic.count()));
         return response.results().stream()
@@ -209,9 +140,4 @@ default -> throw new IllegalArgumentException("unexpected API " + ApiKeys.forId(
                                 .with("partition", partition.partitionId())
                                 .with("election", type)));
     }
-
-
-
-
-
 }

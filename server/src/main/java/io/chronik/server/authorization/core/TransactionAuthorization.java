@@ -1,6 +1,5 @@
 package io.chronik.server.authorization.core;
 
-import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
@@ -20,23 +19,18 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData.TransactionState;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
-import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
-import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
-import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
-import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
-import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
 import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
-import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// The permissions that producer ids and transactions require.
@@ -64,7 +58,7 @@ public final class TransactionAuthorization {
                         named(READ_GROUP, AddOffsetsToTxnRequestData::groupId)),
                 ApiAuthorization.of(ApiKeys.END_TXN, named(WRITE, EndTxnRequestData::transactionalId)),
                 writeMarkers(),
- describe(),
+                describe(),
                 list());
     }
 
@@ -76,7 +70,9 @@ public final class TransactionAuthorization {
     /// Administrators abort hanging transactions with this request.
     private static ApiAuthorization<ApiMessage, ApiMessage> writeMarkers() {
         Permission permission = CLUSTER_ACTION.orOnCluster(AclOperation.ALTER);
-        return ApiAuthorization.of(ApiKeys.WRITE_TXN_MARKERS, PermissionCheck.wholeRequest(permission, _ -> permission.onCluster()))
+        return ApiAuthorization.of(
+                        ApiKeys.WRITE_TXN_MARKERS,
+                        PermissionCheck.wholeRequest(permission, _ -> permission.onCluster()))
                 .withChanges(TransactionChanges.READER);
     }
 
@@ -124,7 +120,8 @@ public final class TransactionAuthorization {
                         topic.partitions()
                                 .forEach(partition -> errors.put(new TopicPartition(topic.name(), partition), error));
                     }
-                    if (!allAllowed) request.respond(rejectedResponse((AddPartitionsToTxnRequest) request.body(), errors));
+                    if (!allAllowed)
+                        request.respond(rejectedResponse((AddPartitionsToTxnRequest) request.body(), errors));
                 }));
     }
 
@@ -135,8 +132,6 @@ public final class TransactionAuthorization {
                 .setResultsByTopicV3AndBelow(AddPartitionsToTxnResponse.resultForTransaction(id, errors)
                         .topicResults()));
     }
-
-
 
     private static ApiAuthorization<DescribeTransactionsRequestData, DescribeTransactionsResponseData> describe() {
         return ApiAuthorization.of(

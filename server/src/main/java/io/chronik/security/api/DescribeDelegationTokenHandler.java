@@ -1,7 +1,8 @@
-package io.chronik.server.api;
+package io.chronik.security.api;
 
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.TokenSecret;
+import io.chronik.server.api.ApiHandler;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.net.ClientRequest;
 import java.util.List;
@@ -19,13 +20,13 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /// DescribeDelegationToken: returns the tokens of the requested owners with their HMACs. [SecurityAuthorization]
 /// then removes those that the client may not see.
-final class DescribeTokensHandler implements ApiHandler {
+final class DescribeDelegationTokenHandler implements ApiHandler {
     private static final short VERSION_WITH_REQUESTER = 3;
 
     private final MetadataService metadata;
     private final Optional<TokenSecret> key;
 
-    DescribeTokensHandler(MetadataService metadata, Map<String, String> settings) {
+    DescribeDelegationTokenHandler(MetadataService metadata, Map<String, String> settings) {
         this.metadata = metadata;
         this.key = TokenSecret.of(settings);
     }
@@ -33,7 +34,7 @@ final class DescribeTokensHandler implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         DescribeDelegationTokenResponseData response = new DescribeDelegationTokenResponseData();
-        if (!TokenRequests.allowed(request.connection())) {
+        if (!DelegationTokenPrecheck.allowed(request.connection())) {
             response.setErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code());
         } else if (key.isEmpty()) {
             response.setErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED.code());

@@ -1,5 +1,6 @@
-package io.chronik.server.api;
+package io.chronik.security.api;
 
+import io.chronik.server.api.ApiHandler;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import java.util.EnumMap;
@@ -19,10 +20,10 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /// Rejects delegation token requests before they reach the controller, unless the client has authenticated with
 /// SASL or a certificate. A client that authenticated with a token is rejected too.
-final class TokenRequests {
+final class DelegationTokenPrecheck {
     private static final long NO_TIME = -1;
 
-    private TokenRequests() {}
+    private DelegationTokenPrecheck() {}
 
     static boolean allowed(ClientConnection connection) {
         KafkaPrincipal principal = connection.principal();

@@ -1,14 +1,18 @@
-package io.chronik.server.api;
+package io.chronik.security.api;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.security.AclChanges;
 import io.chronik.metadata.controller.security.QuotaEntities;
 import io.chronik.metadata.controller.security.ScramUsers;
 import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.net.ClientRequest;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -22,25 +26,33 @@ import org.apache.kafka.common.requests.DescribeUserScramCredentialsResponse;
 /// The handlers for ACLs, users, quotas and delegation tokens. Describe requests are served from this node's
 /// metadata image. `settings` are this node's static settings.
 public record SecurityApis(MetadataService metadata, NodeSettings settings) {
+    /// The requests that the controller decides.
+    private static final Set<ApiKeys> FORWARDED = EnumSet.of(
+            ApiKeys.CREATE_ACLS,
+            ApiKeys.DELETE_ACLS,
+            ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
+            ApiKeys.ALTER_CLIENT_QUOTAS,
+            ApiKeys.CREATE_DELEGATION_TOKEN,
+            ApiKeys.RENEW_DELEGATION_TOKEN,
+            ApiKeys.EXPIRE_DELEGATION_TOKEN);
 
+    /// A handler for each API in [SecurityAuthorization].
     public Map<ApiKeys, ApiHandler> handlers() {
-        return Map.of(
-                ApiKeys.DESCRIBE_ACLS,
-                this::describeAcls,
-                ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
-                this::describeUsers,
-                ApiKeys.DESCRIBE_CLIENT_QUOTAS,
-                this::describeQuotas,
-                ApiKeys.DESCRIBE_DELEGATION_TOKEN,
-                new DescribeTokensHandler(metadata, settings.set()));
+        Map<ApiKeys, ApiHandler> handlers = DelegationTokenPrecheck.before(forwarding());
+        handlers.computeIfPresent(ApiKeys.CREATE_ACLS, (_, handler) -> requiringAuthorizer(handler));
+        handlers.computeIfPresent(ApiKeys.DELETE_ACLS, (_, handler) -> requiringAuthorizer(handler));
+        handlers.put(ApiKeys.DESCRIBE_ACLS, this::describeAcls);
+        handlers.put(ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS, this::describeUsers);
+        handlers.put(ApiKeys.DESCRIBE_CLIENT_QUOTAS, this::describeQuotas);
+        handlers.put(ApiKeys.DESCRIBE_DELEGATION_TOKEN, new DescribeDelegationTokenHandler(metadata, settings.set()));
+        handlers.putAll(SaslHandlers.handlers());
+        return handlers;
     }
 
-    /// Adds this node's own checks in front of the `handlers` that forward to the controller.
-    public Map<ApiKeys, ApiHandler> guarded(Map<ApiKeys, ApiHandler> handlers) {
-        Map<ApiKeys, ApiHandler> guarded = TokenRequests.before(handlers);
-        guarded.computeIfPresent(ApiKeys.CREATE_ACLS, (_, handler) -> requiringAuthorizer(handler));
-        guarded.computeIfPresent(ApiKeys.DELETE_ACLS, (_, handler) -> requiringAuthorizer(handler));
-        return guarded;
+    private Map<ApiKeys, ApiHandler> forwarding() {
+        Map<ApiKeys, ApiHandler> handlers = new ControllerHandlers(metadata).ofClients();
+        handlers.keySet().retainAll(FORWARDED);
+        return handlers;
     }
 
     private ApiHandler requiringAuthorizer(ApiHandler handler) {

@@ -1,0 +1,31 @@
+package io.chronik.server.security;
+
+import io.chronik.server.api.Guard;
+import io.chronik.server.config.Listener;
+import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.server.net.Login;
+import io.chronik.server.net.listener.ListenerSecurity;
+import org.apache.kafka.server.authorizer.Authorizer;
+
+/// Authentication, authorization and quotas, as the server needs them. The security feature provides the only
+/// implementation. There is no permissive default: a node without this service does not start. Thread-safe.
+public interface NodeSecurity {
+    /// Authorizes and audits each client request before its handler runs.
+    Guard requestAuthorizer();
+
+    /// Authorizes the topics of a fetch session, which the request itself need not name.
+    ReadAuthorizer readAuthorizer();
+
+    /// For Kafka's group coordinator, which hides the topics that match a member's regular expression but that the
+    /// member may not describe.
+    Authorizer topicAuthorizer();
+
+    /// Whether ACLs are enforced. This can change while the node runs.
+    boolean isAuthorizationEnabled();
+
+    /// The TLS, authentication and quotas of a client listener. Call it once for each listener.
+    ListenerSecurity forListener(Listener listener);
+
+    /// Applies client quotas to a connection on which a node impersonates a client.
+    Login impersonationQuotas();
+}
