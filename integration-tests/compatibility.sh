@@ -10,10 +10,10 @@ written=$(sed '/^## Different error codes/,$d' ../docs/compatibility.md)
   cat <<'HEAD'
 ## Different error codes
 
-`integration-tests/requests.sh compare` sends generated requests of every API and version to a node and to a Kafka 4.4; the error codes
-are equal but for these. `*` is any.
+`integration-tests/requests.sh compare` sends generated requests of every API and version to a node and to Kafka 4.4. The error codes
+are equal except for these. `*` means any code, and `no answer` means that Kafka sends no response.
 
-| API | here | Kafka | when | why |
+| API | Chronik | Kafka | When | Why |
 |---|---|---|---|---|
 HEAD
   awk -F'\t' '!/^#/ { printf "| %s | %s | %s | %s | %s |\n", $1, $2, $3, $4, $5 }' \
@@ -31,9 +31,9 @@ The scenarios are text files in `integration-tests/src/test/resources/io/chronik
 `integration-tests/requests.sh record` to get Kafka's response.
 
 Broker settings are compared for a sample of names. Some have other defaults here, or are read-only where Kafka can change them
-at run time; [configuration.md](configuration.md) lists them all.
+at run time; the [configuration reference](reference/configuration.md) lists them all.
 
-| API | field | here | Kafka | why |
+| API | Field | Chronik | Kafka | Why |
 |---|---|---|---|---|
 HEAD
   awk -F'\t' '!/^#/ { printf "| %s | `%s` | `%s` | `%s` | %s |\n", $1, $2, $3, $4, $5 }' \
@@ -42,7 +42,10 @@ HEAD
 
 ## Every API and version
 
-| key | API | versions | shown to succeed | shown to refuse |
+`ApiMatrixTest` sends each version of each API as raw bytes to a running node. It sends one request that succeeds and, if the version
+has a field that can be invalid, one that fails. `integration-tests/compatibility.sh` generates this table from the results.
+
+| Key | API | Versions | Tested success | Tested error |
 |---|---|---|---|---|
 HEAD
   awk -F'\t' '

@@ -55,7 +55,7 @@ final class ClusterProbes {
                         shows("unknown node: INVALID_REPLICA_ASSIGNMENT", ClusterProbes::refusesReassignment)),
                 new Probe(
                         ApiKeys.LIST_PARTITION_REASSIGNMENTS,
-                        shows("none under way", ClusterProbes::listsReassignments),
+                        shows("none in progress", ClusterProbes::listsReassignments),
                         shows("an unknown topic is left out", ClusterProbes::leavesOutUnknownTopic)),
                 new Probe(
                         ApiKeys.DESCRIBE_QUORUM,
@@ -63,7 +63,7 @@ final class ClusterProbes {
                         shows("another topic: UNKNOWN_TOPIC_OR_PARTITION", ClusterProbes::refusesOtherQuorum)),
                 new Probe(
                         ApiKeys.UPDATE_FEATURES,
-                        shows("a level that is in force already", ClusterProbes::updatesFeatures),
+                        shows("a feature version that is already active", ClusterProbes::updatesFeatures),
                         shows("an unknown feature: INVALID_UPDATE_VERSION", ClusterProbes::refusesFeature)),
                 new Probe(
                         ApiKeys.UNREGISTER_BROKER,

@@ -36,7 +36,7 @@ final class ConfigProbes {
                         shows("unknown topic: UNKNOWN_TOPIC_OR_PARTITION", ConfigProbes::refusesDescribe)),
                 new Probe(
                         ApiKeys.ALTER_CONFIGS,
-                        shows("sets the whole, drops what is not named", ConfigProbes::alters),
+                        shows("replaces all configs", ConfigProbes::alters),
                         shows("a bad value: INVALID_CONFIG", ConfigProbes::refusesAlter)),
                 new Probe(
                         ApiKeys.INCREMENTAL_ALTER_CONFIGS,

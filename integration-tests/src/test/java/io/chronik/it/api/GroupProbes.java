@@ -66,7 +66,7 @@ final class GroupProbes {
                 new Probe(
                         ApiKeys.LIST_GROUPS,
                         shows("the group is listed", GroupProbes::listsGroups),
-                        shows("a state filter that fits nothing: empty", GroupProbes::filtersGroups)),
+                        shows("a state filter that matches nothing: empty", GroupProbes::filtersGroups)),
                 new Probe(
                         ApiKeys.DELETE_GROUPS,
                         shows("an empty group is gone", GroupProbes::deletesGroup),

@@ -60,7 +60,7 @@ final class RecordProbes {
                 new Probe(
                         ApiKeys.FETCH,
                         shows("the batch comes back with its bytes", RecordProbes::fetches),
-                        shows("an offset behind the end: OFFSET_OUT_OF_RANGE", RecordProbes::refusesFetch)),
+                        shows("an offset beyond the end: OFFSET_OUT_OF_RANGE", RecordProbes::refusesFetch)),
                 new Probe(
                         ApiKeys.LIST_OFFSETS,
                         shows("earliest 0, latest = end; by timestamp", RecordProbes::listsOffsets),
@@ -72,7 +72,7 @@ final class RecordProbes {
                 new Probe(
                         ApiKeys.DELETE_RECORDS,
                         shows("the low watermark moves", RecordProbes::deletesRecords),
-                        shows("behind the end: OFFSET_OUT_OF_RANGE", RecordProbes::refusesDeleteRecords)),
+                        shows("beyond the end: OFFSET_OUT_OF_RANGE", RecordProbes::refusesDeleteRecords)),
                 new Probe(
                         ApiKeys.DESCRIBE_LOG_DIRS,
                         shows("the partition's size in its directory", RecordProbes::describesLogDirs),

@@ -61,19 +61,19 @@ final class SecurityProbes {
                 new Probe(
                         ApiKeys.SASL_HANDSHAKE,
                         shows(
-                                "where nobody logs in: ILLEGAL_SASL_STATE",
+                                "on a listener without SASL: ILLEGAL_SASL_STATE",
                                 (kafka, version) -> handshake(kafka, version, "PLAIN")),
                         shows("an unknown mechanism: the same", (kafka, version) -> handshake(kafka, version, "NONE"))),
                 new Probe(
                         ApiKeys.SASL_AUTHENTICATE,
                         shows(
-                                "where nobody logs in: ILLEGAL_SASL_STATE",
+                                "on a listener without SASL: ILLEGAL_SASL_STATE",
                                 (kafka, version) -> authenticate(kafka, version, 10)),
                         shows("an empty token: the same", (kafka, version) -> authenticate(kafka, version, 0))),
                 new Probe(
                         ApiKeys.DESCRIBE_ACLS,
                         shows(
-                                "where rules do not count: SECURITY_DISABLED",
+                                "without authorization: SECURITY_DISABLED",
                                 (kafka, version) -> describeAcls(kafka, version, null)),
                         shows(
                                 "of one principal: the same",
@@ -81,7 +81,7 @@ final class SecurityProbes {
                 new Probe(
                         ApiKeys.CREATE_ACLS,
                         shows(
-                                "where rules do not count: SECURITY_DISABLED",
+                                "without authorization: SECURITY_DISABLED",
                                 (kafka, version) -> createAcl(kafka, version, "User:a")),
                         shows(
                                 "a principal without a type: the same",
@@ -89,39 +89,41 @@ final class SecurityProbes {
                 new Probe(
                         ApiKeys.DELETE_ACLS,
                         shows(
-                                "where rules do not count: SECURITY_DISABLED",
+                                "without authorization: SECURITY_DISABLED",
                                 (kafka, version) -> deleteAcls(kafka, version, null)),
                         shows("of one principal: the same", (kafka, version) -> deleteAcls(kafka, version, "User:a"))),
                 new Probe(
                         ApiKeys.CREATE_DELEGATION_TOKEN,
                         shows(
-                                "without a login: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
+                                "without authentication: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
                                 (kafka, version) -> createToken(kafka, version, -1)),
                         shows(
-                                "with a life of its own: the same",
+                                "with an explicit lifetime: the same",
                                 (kafka, version) -> createToken(kafka, version, 1000))),
                 new Probe(
                         ApiKeys.RENEW_DELEGATION_TOKEN,
                         shows(
-                                "without a login: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
+                                "without authentication: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
                                 (kafka, version) -> renewToken(kafka, version, 1)),
                         shows("an empty HMAC: the same", (kafka, version) -> renewToken(kafka, version, 0))),
                 new Probe(
                         ApiKeys.EXPIRE_DELEGATION_TOKEN,
                         shows(
-                                "without a login: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
+                                "without authentication: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
                                 (kafka, version) -> expireToken(kafka, version, 1)),
                         shows("an empty HMAC: the same", (kafka, version) -> expireToken(kafka, version, 0))),
                 new Probe(
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN,
                         shows(
-                                "without a login: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
+                                "without authentication: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED",
                                 (kafka, version) -> describeTokens(kafka, version, false)),
-                        shows("of nobody: the same", (kafka, version) -> describeTokens(kafka, version, true))),
+                        shows(
+                                "for an empty list of owners: the same",
+                                (kafka, version) -> describeTokens(kafka, version, true))),
                 new Probe(
                         ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                         shows("what was set for a user", SecurityProbes::describesQuotas),
-                        shows("an unknown kind of match: INVALID_REQUEST", SecurityProbes::refusesMatch)),
+                        shows("an unknown match type: INVALID_REQUEST", SecurityProbes::refusesMatch)),
                 new Probe(
                         ApiKeys.ALTER_CLIENT_QUOTAS,
                         shows(

@@ -26,7 +26,7 @@ final class SessionProbes {
                 new Probe(
                         ApiKeys.API_VERSIONS,
                         shows("lists Produce 0-13", SessionProbes::listsVersions),
-                        shows("a client name with a blank: INVALID_REQUEST", SessionProbes::refusesClientName)),
+                        shows("a client name with a space: INVALID_REQUEST", SessionProbes::refusesClientName)),
                 new Probe(
                         ApiKeys.DESCRIBE_CLUSTER,
                         shows("names the one broker and the cluster id", SessionProbes::describesCluster),
@@ -37,7 +37,7 @@ final class SessionProbes {
                                 "two calls, two ids; for a transactional id one id, two epochs",
                                 SessionProbes::givesProducerIds),
                         shows(
-                                "an empty transactional id: INVALID_REQUEST; a time-out of a day: INVALID_TRANSACTION_TIMEOUT",
+                                "an empty transactional id: INVALID_REQUEST; a timeout of a day: INVALID_TRANSACTION_TIMEOUT",
                                 SessionProbes::refusesTransactionalId)));
     }
 

@@ -41,7 +41,7 @@ final class TransactionProbes {
                         ApiKeys.ADD_PARTITIONS_TO_TXN,
                         shows("a partition becomes part of the transaction", TransactionProbes::addsPartition),
                         shows(
-                                "another's producer id: INVALID_PRODUCER_ID_MAPPING",
+                                "the wrong producer id: INVALID_PRODUCER_ID_MAPPING",
                                 TransactionProbes::refusesPartition)),
                 new Probe(
                         ApiKeys.ADD_OFFSETS_TO_TXN,
@@ -59,7 +59,7 @@ final class TransactionProbes {
                         shows("an unknown partition: UNKNOWN_TOPIC_OR_PARTITION", TransactionProbes::refusesMarker)),
                 new Probe(
                         ApiKeys.TXN_OFFSET_COMMIT,
-                        shows("offsets that count with the commit", TransactionProbes::commitsOffsets),
+                        shows("offsets that take effect on commit", TransactionProbes::commitsOffsets),
                         shows(
                                 "an unknown topic: UNKNOWN_TOPIC_OR_PARTITION, from v6 UNKNOWN_TOPIC_ID",
                                 TransactionProbes::refusesOffsetCommit)),

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The tests that docs/promises.md names are there.
-class PromisesTest {
+/// Every test that docs/guarantees.md names exists.
+class GuaranteesTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern NAMED = Pattern.compile("`(\\w+Test)\\.(\\w+)`");
 
@@ -27,9 +27,10 @@ class PromisesTest {
     }
 
     @Test
-    void whatIsPromisedIsTested() throws IOException {
-        List<MatchResult> named =
-                NAMED.matcher(read(ROOT.resolve("docs/promises.md"))).results().toList();
+    void everyTestNamedByAGuaranteeExists() throws IOException {
+        List<MatchResult> named = NAMED.matcher(read(ROOT.resolve("docs/guarantees.md")))
+                .results()
+                .toList();
         List<Path> tests = new ArrayList<>();
         try (Stream<Path> modules = Files.list(ROOT)) {
             for (Path sources :
