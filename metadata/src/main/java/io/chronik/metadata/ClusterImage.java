@@ -79,7 +79,7 @@ public record ClusterImage(
     /// The state after `command`, one index further. Commands come in the order of the log; one that does not fit
     /// the state breaks an invariant, because whoever decided it had seen this state.
     public ClusterImage apply(Command command) {
-        return Apply.to(this, command).at(appliedIndex + 1);
+        return CommandApplier.to(this, command).at(appliedIndex + 1);
     }
 
     /// The same state at another index of the log (Raft's own entries take indices and change nothing here).

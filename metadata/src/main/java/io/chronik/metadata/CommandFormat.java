@@ -12,12 +12,13 @@ final class CommandFormat {
 
     private CommandFormat() {}
 
-    /// From which of the [MetadataLevels] on `command` is known, as it is written. A release that adds a command, or a
+    /// From which of the [MetadataVersions] on `command` is known, as it is written. A release that adds a command, or
+    /// a
     /// version of one, gives it the next level here.
     static int level(Command command) {
-        if (command instanceof SecurityCommand) return MetadataLevels.SECURITY;
+        if (command instanceof SecurityCommand) return MetadataVersions.SECURITY;
         return switch (version(command)) {
-            case 1, 2 -> MetadataLevels.FIRST;
+            case 1, 2 -> MetadataVersions.FIRST;
             default -> throw new IllegalStateException("no level: " + command);
         };
     }

@@ -15,9 +15,9 @@ final class NodeFormat {
         out.string("state", node.state().name());
         if (node.draining()) out.flag("draining", true);
         if (node.reportedIndex() != 0) out.number("reportedIndex", node.reportedIndex());
-        if (!node.levels().equals(MetadataLevels.Known.FIRST_ONLY)) {
-            out.number("oldestLevel", node.levels().oldest());
-            out.number("newestLevel", node.levels().newest());
+        if (!node.metadataVersions().equals(MetadataVersions.Supported.FIRST_ONLY)) {
+            out.number("oldestLevel", node.metadataVersions().oldest());
+            out.number("newestLevel", node.metadataVersions().newest());
         }
     }
 
@@ -35,10 +35,10 @@ final class NodeFormat {
                 levels(in));
     }
 
-    private static MetadataLevels.Known levels(FieldReader in) {
-        int oldest = in.int32("oldestLevel", MetadataLevels.FIRST);
-        int newest = in.int32("newestLevel", MetadataLevels.FIRST);
-        return new MetadataLevels.Known((short) oldest, (short) newest);
+    private static MetadataVersions.Supported levels(FieldReader in) {
+        int oldest = in.int32("oldestLevel", MetadataVersions.FIRST);
+        int newest = in.int32("newestLevel", MetadataVersions.FIRST);
+        return new MetadataVersions.Supported((short) oldest, (short) newest);
     }
 
     /// As nodes were written before they had states.

@@ -19,7 +19,7 @@ public record NodeImage(
         State state,
         boolean draining,
         long reportedIndex,
-        MetadataLevels.Known levels) {
+        MetadataVersions.Supported metadataVersions) {
 
     public enum State {
         /// Not known to live: it leads nothing and joins no ISR.
@@ -54,7 +54,7 @@ public record NodeImage(
                 state,
                 draining,
                 reportedIndex,
-                MetadataLevels.Known.FIRST_ONLY);
+                MetadataVersions.Supported.FIRST_ONLY);
     }
 
     /// A node as version 1 of the commands knew it.
@@ -84,16 +84,35 @@ public record NodeImage(
 
     NodeImage with(State changed) {
         return new NodeImage(
-                id, epoch, directoryId, incarnationId, endpoints, rack, changed, draining, reportedIndex, levels);
+                id,
+                epoch,
+                directoryId,
+                incarnationId,
+                endpoints,
+                rack,
+                changed,
+                draining,
+                reportedIndex,
+                metadataVersions);
     }
 
     NodeImage withDraining(boolean nowDraining) {
         return new NodeImage(
-                id, epoch, directoryId, incarnationId, endpoints, rack, state, nowDraining, reportedIndex, levels);
+                id,
+                epoch,
+                directoryId,
+                incarnationId,
+                endpoints,
+                rack,
+                state,
+                nowDraining,
+                reportedIndex,
+                metadataVersions);
     }
 
     NodeImage withReportedIndex(long index) {
-        return new NodeImage(id, epoch, directoryId, incarnationId, endpoints, rack, state, draining, index, levels);
+        return new NodeImage(
+                id, epoch, directoryId, incarnationId, endpoints, rack, state, draining, index, metadataVersions);
     }
 
     /// Where clients of the listener `listener` reach this node.

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/// Changes of who may log in and what each may do. All of them came with [MetadataLevels#SECURITY].
+/// Changes of who may log in and what each may do. All of them came with [MetadataVersions#SECURITY].
 public sealed interface SecurityCommand extends Command {
     int MAX_ACLS = 1_000;
 

@@ -14,12 +14,12 @@ import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
+import io.chronik.server.config.sasl.SaslConfigParser;
 import io.chronik.server.config.sasl.SaslListeners;
-import io.chronik.server.config.sasl.SaslRules;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.metrics.NodeMetrics;
-import io.chronik.server.net.Login;
+import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.listener.ListenerSecurity;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.security.NodeSecurity;
@@ -105,9 +105,9 @@ public final class SecurityServices implements NodeSecurity, AutoCloseable {
     @Override
     public ListenerSecurity forListener(Listener listener) {
         SecurityProtocol protocol = SecurityProtocol.forName(listener.securityProtocol());
-        Login authentication = switch (protocol) {
+        ConnectionAuthenticator authentication = switch (protocol) {
             case PLAINTEXT -> optionalSasl(listener);
-            case SSL -> Login.NONE;
+            case SSL -> ConnectionAuthenticator.NONE;
             case SASL_PLAINTEXT, SASL_SSL -> authenticator.of(sasl.of(listener), true);
         };
         return new ListenerSecurity(
@@ -116,19 +116,20 @@ public final class SecurityServices implements NodeSecurity, AutoCloseable {
 
     /// Once the cluster's settings enable TLS on a PLAINTEXT listener, a client without a certificate can use SASL
     /// there. The mechanisms are not loaded before that.
-    private Login optionalSasl(Listener listener) {
-        AtomicReference<@Nullable Login> created = new AtomicReference<>();
+    private ConnectionAuthenticator optionalSasl(Listener listener) {
+        AtomicReference<@Nullable ConnectionAuthenticator> created = new AtomicReference<>();
         return (connection, requests) -> {
             if (!tls.ofCluster().isOn()) return requests;
             if (created.get() == null)
-                created.compareAndSet(null, authenticator.of(SaslRules.offered(settings, listener.name()), false));
-            return requireNonNull(created.get()).before(connection, requests);
+                created.compareAndSet(
+                        null, authenticator.of(SaslConfigParser.offered(settings, listener.name()), false));
+            return requireNonNull(created.get()).wrap(connection, requests);
         };
     }
 
     @Override
-    public Login impersonationQuotas() {
-        return clientQuotas.after(Login.NONE);
+    public ConnectionAuthenticator impersonationQuotas() {
+        return clientQuotas.after(ConnectionAuthenticator.NONE);
     }
 
     @Override

@@ -25,22 +25,22 @@ import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.AdminHttp;
 import io.chronik.server.http.Site;
 import io.chronik.server.impersonation.InternalClient;
-import io.chronik.server.lane.Strands;
-import io.chronik.server.liveness.SilenceClock;
+import io.chronik.server.lane.Lanes;
+import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.memory.HeapReport;
 import io.chronik.server.metrics.NodeMetrics;
-import io.chronik.server.net.MaxPerAddress;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.MaxConnectionsPerIp;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RequestHandler;
-import io.chronik.server.net.listener.Network;
+import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.partitions.LostReplicaReport;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.peer.PeerAddresses;
 import io.chronik.server.quorum.address.NodeAddress;
-import io.chronik.server.quorum.directory.PrivateMetadata;
+import io.chronik.server.quorum.directory.MetadataDirectoryPermissions;
 import io.chronik.server.quota.ConnectionOverrides;
 import io.chronik.server.replica.UncleanElections;
 import io.chronik.server.security.NodeSecurity;
@@ -165,7 +165,7 @@ public final class Node implements AutoCloseable {
         config.notices().forEach(notice -> LOG.atWarn().log(notice));
         NodeMetricsSource state = new NodeMetricsSource(config);
         NodeMetrics metrics = new NodeMetrics(state);
-        Strands strands = new Strands((lane, failure) -> fail("an event on lane " + lane + " failed", failure));
+        Lanes strands = new Lanes((lane, failure) -> fail("an event on lane " + lane + " failed", failure));
         NodeTls tls;
         SaslListeners sasl;
         try {
@@ -183,7 +183,7 @@ public final class Node implements AutoCloseable {
         httpAddress()
                 .ifPresent(
                         address -> LOG.atInfo().addKeyValue("address", address).log("HTTP listening"));
-        SilenceClock sessions = ground.peers().clocks().sessions();
+        LoadAwareClock sessions = ground.peers().clocks().sessions();
         metrics.timeoutFactor(sessions::factor);
         SentinelProcess sentinel = parts.onStop(new SentinelProcess(
                 config.cluster().sessionTimeoutMs(), sessions::factor, clientPorts(), metrics.sentinel()));
@@ -193,7 +193,7 @@ public final class Node implements AutoCloseable {
             if (config.cluster().sentinel()) sentinel.start();
         };
         // The sentinel's JVM comes up meanwhile.
-        if (!config.cluster().foundsAlone()) onPeers.run();
+        if (!config.cluster().bootstrapsAlone()) onPeers.run();
         MetadataQuorum quorum = parts.onStop(
                 new ClusterEntry(ground, readiness).enter(failure -> fail("the metadata quorum failed", failure)));
         serve(ground, quorum, state, sasl);
@@ -207,7 +207,7 @@ public final class Node implements AutoCloseable {
     /// The node has a cluster: it opens its replicas, is counted on by the controller, and takes clients.
     private void serve(NodeResources ground, MetadataQuorum quorum, NodeMetricsSource state, SaslListeners sasl)
             throws Exception {
-        Strands strands = ground.strands();
+        Lanes strands = ground.strands();
         NodePeers peers = ground.peers();
         NodeMetrics metrics = ground.metrics();
         ControllerService controller = quorum.controller();
@@ -272,7 +272,7 @@ public final class Node implements AutoCloseable {
         coordinators.elections().forEach(registry::addLeadershipListener);
         metadata.addListener(replicas.throttles());
         metadata.addListener(new IgnoredSettingsLog(LOG::warn));
-        metadata.addListener(new PrivateMetadata(ground.directory().log()));
+        metadata.addListener(new MetadataDirectoryPermissions(ground.directory().log()));
         metadata.addListener(new UncleanElections(config.nodeId(), metrics.replication()));
         peers.serve(new InternalListenerApis(
                         config,
@@ -301,17 +301,17 @@ public final class Node implements AutoCloseable {
         parts.onStop(membership);
     }
 
-    private Network takeClients(NodeApis apis, NodeSecurity security) throws Exception {
+    private SocketServer takeClients(NodeApis apis, NodeSecurity security) throws Exception {
         NodeResources ground = apis.ground();
         NodeMetrics metrics = ground.metrics();
         MetadataService metadata = apis.metadata();
         NodeTls tls = ground.tls();
         tls.ofCluster().apply(metadata::image);
         Apis ofClients = apis.ofClients(security);
-        Network clients = listen(ground.loops(), security, beforeRequests.apply(ofClients), metrics);
+        SocketServer clients = listen(ground.loops(), security, beforeRequests.apply(ofClients), metrics);
         ground.peers().deputies().serve(security.impersonationQuotas(), ofClients, apis.ofNodes());
         tls.follow(metadata, ground.strands().workers(), () -> {
-            clients.endPlain();
+            clients.closePlaintextConnections();
             ground.peers().encrypt();
         });
         return clients;
@@ -330,9 +330,9 @@ public final class Node implements AutoCloseable {
         return bound;
     }
 
-    private Network listen(EventLoops loops, NodeSecurity security, RequestHandler apis, NodeMetrics metrics)
+    private SocketServer listen(EventLoops loops, NodeSecurity security, RequestHandler apis, NodeMetrics metrics)
             throws Exception {
-        Network network = new Network(loops, netSettings(), metrics.network());
+        SocketServer network = new SocketServer(loops, netSettings(), metrics.network());
         parts.onStop((AutoCloseable) () -> network.close(DRAIN_MS));
         for (var listener : config.listeners().clients()) {
             int port = ports.getOrDefault(listener.name(), listener.bind().port());
@@ -345,7 +345,7 @@ public final class Node implements AutoCloseable {
         return network;
     }
 
-    private void serveHttp(NodePages pages, HttpTls tls, NetListener listener) throws BindFailure {
+    private void serveHttp(NodePages pages, HttpTls tls, NetworkMeter listener) throws BindFailure {
         HostPort bind = config.listeners().http();
         if (bind == null) return;
         InetSocketAddress address = ListenerAddresses.toBind(bind, bind.port());
@@ -354,14 +354,15 @@ public final class Node implements AutoCloseable {
                 AdminHttp.start(address, tls, listener, HttpConfig.of(config.settings()), pages.routes(reachable)));
     }
 
-    private NetSettings netSettings() {
+    private NetworkSettings netSettings() {
         var network = config.network();
-        NetSettings defaults = NetSettings.defaults();
+        NetworkSettings defaults = NetworkSettings.defaults();
         long idleMs = network.idleMs() < 0 ? Long.MAX_VALUE : network.idleMs();
-        NetSettings settings = defaults.withMaxRequestBytes(network.maxRequestBytes())
+        NetworkSettings settings = defaults.withMaxRequestBytes(network.maxRequestBytes())
                 .withConnections(
                         network.maxConnections(),
-                        new MaxPerAddress(network.maxConnectionsPerIp(), ConnectionOverrides.of(config.settings())))
+                        new MaxConnectionsPerIp(
+                                network.maxConnectionsPerIp(), ConnectionOverrides.of(config.settings())))
                 .withTimes(idleMs, defaults.frameMs());
         return network.maxQueuedBytes() > 0 ? settings.withRequestMemory(network.maxQueuedBytes()) : settings;
     }

@@ -2,7 +2,7 @@ package io.chronik.simulator;
 
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import io.chronik.server.peer.PeerConnection.Reason;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
@@ -30,7 +30,7 @@ final class PeerWire {
     private final BiConsumer<PeerWire, Reason> onClosed;
     private final SimulatedNetwork.Connection there;
     private final SimulatedNetwork.Connection back;
-    private final List<CompletableFuture<PeerAnswer>> unanswered = new ArrayList<>();
+    private final List<CompletableFuture<PeerResponse>> unanswered = new ArrayList<>();
     private boolean closed;
     private @Nullable ServerEnd server;
 
@@ -53,13 +53,13 @@ final class PeerWire {
 
     // ---- The client's end ----
 
-    void send(AbstractRequest request, CompletableFuture<PeerAnswer> answer) {
+    void send(AbstractRequest request, CompletableFuture<PeerResponse> answer) {
         unanswered.removeIf(CompletableFuture::isDone);
         unanswered.add(answer);
         there.send(() -> arrive(request, answer), this::reset);
     }
 
-    private void arrive(AbstractRequest request, CompletableFuture<PeerAnswer> answer) {
+    private void arrive(AbstractRequest request, CompletableFuture<PeerResponse> answer) {
         SimulatedNode.RunningNode running = cluster.node(to).running().orElse(null);
         if (running == null || (server != null && server.process() != running.process())) {
             closeSoon(server == null ? Reason.REFUSED : Reason.CLOSED_BY_PEER);
@@ -104,7 +104,7 @@ final class PeerWire {
     }
 
     void failAll(RuntimeException failure) {
-        List<CompletableFuture<PeerAnswer>> failed = List.copyOf(unanswered);
+        List<CompletableFuture<PeerResponse>> failed = List.copyOf(unanswered);
         unanswered.clear();
         failed.forEach(answer -> answer.completeExceptionally(failure));
     }
@@ -123,9 +123,9 @@ final class PeerWire {
     private final class Request implements ClientRequest {
         private final ServerEnd end;
         private final AbstractRequest body;
-        private final CompletableFuture<PeerAnswer> answer;
+        private final CompletableFuture<PeerResponse> answer;
 
-        Request(ServerEnd end, AbstractRequest body, CompletableFuture<PeerAnswer> answer) {
+        Request(ServerEnd end, AbstractRequest body, CompletableFuture<PeerResponse> answer) {
             this.end = end;
             this.body = body;
             this.answer = answer;

@@ -14,7 +14,7 @@ import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.cluster.ControllerHandlers;
-import io.chronik.server.api.internal.NodeHandlers;
+import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.controller.DirectControllerChannel;
@@ -223,7 +223,7 @@ public final class SimulatedNode {
                     CATALOG);
             // Coordinators ask for what clients may ask for, too.
             this.handlers = new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS);
-            handlers.putAll(new NodeHandlers(controller).handlers());
+            handlers.putAll(new InternalControllerHandlers(controller).handlers());
             this.peers = new SimulatedPeers(
                     cluster, id, process, chance, load.loadAware().on(process.exactLane()));
             this.session = session(Math.max(-1, cluster.quorum().lastIndexAfter(storedEntries)));

@@ -80,14 +80,14 @@ final class SimulatedPeers implements PeerNetwork {
         }
 
         @Override
-        public CompletionStage<PeerAnswer> send(
+        public CompletionStage<PeerResponse> send(
                 AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs) {
-            CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
+            CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
             process.afterUs(chance.between(0, 50), () -> send(request.build(), timeoutMs, answer));
             return answer;
         }
 
-        private void send(AbstractRequest request, int timeoutMs, CompletableFuture<PeerAnswer> answer) {
+        private void send(AbstractRequest request, int timeoutMs, CompletableFuture<PeerResponse> answer) {
             if (wire == null) wire = new PeerWire(cluster, self, node, process, chance, this::onClosed);
             PeerWire over = wire;
             over.send(request, answer);
@@ -108,7 +108,7 @@ final class SimulatedPeers implements PeerNetwork {
         }
     }
 
-    static PeerConnection.PeerAnswer answer(AbstractResponse body) {
-        return new PeerConnection.PeerAnswer(body, () -> {});
+    static PeerConnection.PeerResponse answer(AbstractResponse body) {
+        return new PeerConnection.PeerResponse(body, () -> {});
     }
 }

@@ -100,7 +100,7 @@ public class AuthorizationBenchmark {
 
     @Benchmark
     public long pass() {
-        authorizer.pass(request, _ -> handled++);
+        authorizer.intercept(request, _ -> handled++);
         return handled;
     }
 

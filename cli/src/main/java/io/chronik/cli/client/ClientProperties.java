@@ -4,7 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.metadata.config.Placeholder;
 import io.chronik.server.config.loader.ConfigProviders;
 import io.chronik.server.config.loader.ConfigProviders.Resolution;
-import io.chronik.server.config.loader.Suggestion;
+import io.chronik.server.config.loader.NameSuggestion;
 import io.chronik.server.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ final class ClientProperties {
         String dotted = written.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
         return Stream.of(AdminClientConfig.configNames(), ProducerConfig.configNames(), ConsumerConfig.configNames())
                 .flatMap(Set::stream)
-                .filter(name -> Suggestion.isSlip(dotted, name))
+                .filter(name -> NameSuggestion.isSlip(dotted, name))
                 .sorted()
                 .findFirst();
     }

@@ -4,7 +4,7 @@ import io.chronik.admin.Failure;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Output;
 import io.chronik.cli.output.Table;
-import io.chronik.server.config.validation.DirectoryName;
+import io.chronik.server.config.validation.DataDirectoryValidator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ final class DevCluster implements Callable<Integer> {
         if (count < 1 || count > MOST) {
             throw new ParameterException(spec.commandLine(), count + " nodes? say a number from 1 to " + MOST);
         }
-        DirectoryName.problem(directory.toString(), System.getenv()).ifPresent(problem -> {
+        DataDirectoryValidator.problem(directory.toString(), System.getenv()).ifPresent(problem -> {
             throw new ParameterException(spec.commandLine(), "--dir " + directory + ": " + problem);
         });
         Path home = directory.toAbsolutePath().normalize();

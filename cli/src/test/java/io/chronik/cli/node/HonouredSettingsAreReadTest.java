@@ -38,8 +38,12 @@ import org.junit.jupiter.api.Test;
 /// reader in the compiled classes of a node.
 class HonouredSettingsAreReadTest {
     /// These classes name settings only to check them or to relate them to each other.
-    private static final Set<String> NOT_READERS =
-            Set.of("ConfigSynonyms", "GroupRules", "SettingsCheck", "SecurityChange", "ConfigChangeCheck");
+    private static final Set<String> NOT_READERS = Set.of(
+            "ConfigSynonyms",
+            "GroupConfigValidator",
+            "SettingValidator",
+            "SecurityModeValidator",
+            "DynamicConfigValidator");
     /// How the compiler marks the variable part of `side + ".replication.throttled.rate"`.
     private static final String VARIABLE_PART = "\u0001";
 

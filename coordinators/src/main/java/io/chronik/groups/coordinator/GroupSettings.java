@@ -2,7 +2,7 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.coordinators.InternalTopic;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ public final class GroupSettings {
                         "producer",
                         TopicConfig.SEGMENT_BYTES_CONFIG,
                         Integer.toString(groups.offsetsTopicSegmentBytes())),
-                MetadataLevels.FIRST);
+                MetadataVersions.FIRST);
     }
 
     /// Whether KIP-848 groups are served (`group.coordinator.rebalance.protocols` names `consumer`, as by

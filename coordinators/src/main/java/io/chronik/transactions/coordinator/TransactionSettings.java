@@ -1,7 +1,7 @@
 package io.chronik.transactions.coordinator;
 
 import io.chronik.coordinators.InternalTopic;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +63,6 @@ public record TransactionSettings(
                 log.transactionTopicPartitions(),
                 log.transactionTopicReplicationFactor(),
                 configs,
-                MetadataLevels.TRANSACTIONS);
+                MetadataVersions.TRANSACTIONS);
     }
 }

@@ -1,7 +1,7 @@
 package io.chronik.junit.hosted;
 
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ForwardedRequest;
+import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.net.RequestHandler;
 import java.time.Duration;
 import java.util.Set;
@@ -80,7 +80,7 @@ final class FaultInjector {
                         && (lost.topic().equals(name) || lost.topicId().equals(id)));
     }
 
-    private final class FaultyRequest extends ForwardedRequest {
+    private final class FaultyRequest extends DelegatingRequest {
         FaultyRequest(ClientRequest request) {
             super(request);
         }

@@ -20,7 +20,7 @@ record CatalogEntry(ConfigKey key, ValueRule rule, UpdateMode updateMode, Treatm
     }
 
     private String instead(String value) {
-        Optional<String> meant = MeantValue.of(key, value)
+        Optional<String> meant = ValueSuggestion.of(key, value)
                 .filter(guess -> !guess.equals(value.strip()))
                 .filter(guess -> wanted(guess).isEmpty());
         if (meant.isPresent()) return "; write " + key.name() + "=" + meant.get();

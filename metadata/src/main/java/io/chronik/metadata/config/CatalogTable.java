@@ -74,7 +74,7 @@ final class CatalogTable {
         return switch (cell) {
             case "honoured" -> new Treatment.Honoured();
             case "ignored" -> new Treatment.Ignored(text);
-            case "refused" -> new Treatment.Refused(text);
+            case "refused" -> new Treatment.Rejected(text);
             default -> throw new IllegalStateException("no such treatment: " + cell);
         };
     }
@@ -84,7 +84,7 @@ final class CatalogTable {
             case Treatment.Honoured() -> text;
             case Treatment.Ignored(String reason) when reason.startsWith("Accepted") -> reason;
             case Treatment.Ignored(String reason) -> reason.isEmpty() ? KNOWN_ONLY + "." : KNOWN_ONLY + ": " + reason;
-            case Treatment.Refused(String advice) -> "Not available in this release: " + advice + ".";
+            case Treatment.Rejected(String advice) -> "Not available in this release: " + advice + ".";
         };
     }
 }

@@ -38,7 +38,7 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
         Optional<CatalogEntry> found = entry(type, name);
         if (found.isEmpty()) return Optional.of("Unknown " + noun(type) + " config name: " + name);
         CatalogEntry entry = found.get();
-        if (entry.treatment() instanceof Treatment.Refused(String advice)) return Optional.of(name + ": " + advice);
+        if (entry.treatment() instanceof Treatment.Rejected(String advice)) return Optional.of(name + ": " + advice);
         if (!Placeholder.in(name, value).isEmpty())
             return Optional.of("Invalid value for " + name + ": placeholders (${...}) are resolved only in the"
                     + " configuration that a node starts with; send the value itself");

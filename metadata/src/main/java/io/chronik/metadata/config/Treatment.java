@@ -9,5 +9,5 @@ public sealed interface Treatment {
     record Ignored(String reason) implements Treatment {}
 
     /// Starting with it would promise a protection that is not there. `advice` says what to do, without a full stop.
-    record Refused(String advice) implements Treatment {}
+    record Rejected(String advice) implements Treatment {}
 }

@@ -1,7 +1,7 @@
 package io.chronik.metadata.controller;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.memory.MemoryLimits;
@@ -17,7 +17,7 @@ public record ControllerSettings(
         int replicationFactor,
         boolean topicDeletion,
         Map<String, String> brokerProperties,
-        MetadataLevels levels,
+        MetadataVersions metadataVersions,
         MemoryLimits memory) {
     /// min(3, live nodes).
     public static final int ALL_UP_TO_THREE = -1;
@@ -34,19 +34,19 @@ public record ControllerSettings(
             int replicationFactor,
             boolean topicDeletion,
             Map<String, String> brokerProperties,
-            MetadataLevels levels) {
+            MetadataVersions levels) {
         this(numPartitions, replicationFactor, topicDeletion, brokerProperties, levels, MemoryLimits.NONE);
     }
 
     /// Likewise, with the commands of this release.
     public ControllerSettings(
             int numPartitions, int replicationFactor, boolean topicDeletion, Map<String, String> brokerProperties) {
-        this(numPartitions, replicationFactor, topicDeletion, brokerProperties, MetadataLevels.OF_THIS_RELEASE);
+        this(numPartitions, replicationFactor, topicDeletion, brokerProperties, MetadataVersions.OF_THIS_RELEASE);
     }
 
     public ControllerSettings with(MemoryLimits limits) {
         return new ControllerSettings(
-                numPartitions, replicationFactor, topicDeletion, brokerProperties, levels, limits);
+                numPartitions, replicationFactor, topicDeletion, brokerProperties, metadataVersions, limits);
     }
 
     /// What is in force for topics, wherever it was set; settings of single nodes do not count for topics.

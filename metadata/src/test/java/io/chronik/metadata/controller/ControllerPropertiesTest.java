@@ -12,15 +12,15 @@ import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.metadata.controller.nodes.Membership;
-import io.chronik.metadata.controller.nodes.Registration;
-import io.chronik.metadata.controller.nodes.Removal;
+import io.chronik.metadata.controller.nodes.NodeLifecycle;
+import io.chronik.metadata.controller.nodes.NodeRegistration;
+import io.chronik.metadata.controller.nodes.UnregisterNode;
 import io.chronik.metadata.controller.partitions.AlterPartitions;
 import io.chronik.metadata.controller.partitions.AlterReassignments;
 import io.chronik.metadata.controller.partitions.DrainPlan;
 import io.chronik.metadata.controller.partitions.ElectLeaders;
-import io.chronik.metadata.controller.partitions.LeaderBalance;
 import io.chronik.metadata.controller.partitions.LostReplicas;
+import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -62,7 +62,7 @@ class ControllerPropertiesTest {
 
     private static final class Life {
         private final Random random;
-        private final LeaderBalance balance = new LeaderBalance();
+        private final PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
         private final List<Command> history = new ArrayList<>();
         private ClusterImage image = ClusterImage.EMPTY;
         private final boolean strict;
@@ -121,10 +121,10 @@ class ControllerPropertiesTest {
 
         private void register(int node, Optional<Uuid> disk) {
             Uuid directory = disk.orElseGet(() -> new Uuid(7, ++disks));
-            Registration process = new Registration(
-                    node, directory, new Uuid(77, ++incarnations), List.of(), null, Registration.UNKNOWN);
+            NodeRegistration process = new NodeRegistration(
+                    node, directory, new Uuid(77, ++incarnations), List.of(), null, NodeRegistration.UNKNOWN);
             attempt(() -> {
-                Decision<Membership.Registered> decision = membership().register(process, _ -> heard());
+                Decision<NodeLifecycle.Registered> decision = membership().register(process, _ -> heard());
                 run(decision.reply().lostData() ? Cause.NEW_DISK : Cause.OTHER, decision);
             });
         }
@@ -160,7 +160,7 @@ class ControllerPropertiesTest {
         }
 
         private void remove(int node) {
-            attempt(() -> run(Cause.OTHER, Removal.decide(node, image, SETTINGS, CATALOG)));
+            attempt(() -> run(Cause.OTHER, UnregisterNode.decide(node, image, SETTINGS, CATALOG)));
         }
 
         private void drain(int node) {
@@ -374,8 +374,8 @@ class ControllerPropertiesTest {
             }
         }
 
-        private Membership membership() {
-            return new Membership(image, SETTINGS, CATALOG);
+        private NodeLifecycle membership() {
+            return new NodeLifecycle(image, SETTINGS, CATALOG);
         }
 
         private int anyNode() {

@@ -11,7 +11,7 @@ import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.partitions.AlterReassignments;
 import io.chronik.metadata.controller.topics.CreatePartitions;
 import io.chronik.metadata.controller.topics.CreateTopics;
-import io.chronik.metadata.controller.topics.PartitionQuota;
+import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.memory.MetadataCosts;
@@ -133,7 +133,7 @@ class MemoryAdmissionTest {
                         .setAssignments(null));
 
         // When
-        var decision = CreatePartitions.decide(request, image, PartitionQuota.NONE, limits);
+        var decision = CreatePartitions.decide(request, image, PartitionMutationQuota.NONE, limits);
 
         // Then
         assertThat(decision.commands()).isEmpty();

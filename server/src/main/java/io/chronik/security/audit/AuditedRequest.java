@@ -4,7 +4,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ForwardedRequest;
+import io.chronik.server.net.DelegatingRequest;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /// An administrative request whose changes are written to the audit log before the client gets its response, with or
 /// without authorization.
-public final class AuditedRequest extends ForwardedRequest {
+public final class AuditedRequest extends DelegatingRequest {
     private static final Logger LOG = LoggerFactory.getLogger(AuditedRequest.class);
 
     private final ChangeReader reader;

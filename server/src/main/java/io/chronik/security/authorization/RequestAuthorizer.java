@@ -8,7 +8,7 @@ import io.chronik.security.acl.AuthorizationState;
 import io.chronik.security.audit.AuditLog;
 import io.chronik.security.audit.AuditedRequest;
 import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.Guard;
+import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.ChangeReader;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// go to the audit log in both cases.
 ///
 /// The ACLs come from the metadata. Until the first metadata image has arrived, everything is denied. Thread-safe.
-public final class RequestAuthorizer implements Guard, ReadAuthorizer, ImageListener {
+public final class RequestAuthorizer implements RequestInterceptor, ReadAuthorizer, ImageListener {
     private static final Permission READ_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.READ);
 
     private static final AuthorizationState BEFORE_FIRST_IMAGE =
@@ -81,7 +81,7 @@ public final class RequestAuthorizer implements Guard, ReadAuthorizer, ImageList
     }
 
     @Override
-    public void pass(ClientRequest request, ApiHandler handler) {
+    public void intercept(ClientRequest request, ApiHandler handler) {
         ApiAuthorization<?, ?> api = table.get(request.header().apiKey());
         ChangeReader changes = api.changes();
         ApiHandler next = changes != null && changes.canChange(request, topics)

@@ -3,7 +3,7 @@ package io.chronik.security.quota;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.Login;
+import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.quota.QuotaTable;
 import io.chronik.server.quota.TokenBuckets;
@@ -37,8 +37,8 @@ public final class ClientQuotas implements ImageListener {
     }
 
     /// Applies quotas to the requests that pass authentication.
-    public Login after(Login login) {
-        return (connection, requests) -> login.before(connection, new ThrottlingHandler(this, connection, requests));
+    public ConnectionAuthenticator after(ConnectionAuthenticator login) {
+        return (connection, requests) -> login.wrap(connection, new ThrottlingHandler(this, connection, requests));
     }
 
     /// Returns the same instance until a quota changes.

@@ -7,7 +7,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.Admission;
+import io.chronik.server.net.ConnectionAdmission;
 import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.quota.TokenBuckets;
 import java.net.InetAddress;
@@ -84,7 +84,7 @@ public final class ConnectionQuotas implements ImageListener {
     }
 
     /// The limits of one listener.
-    public Admission of(String listener) {
+    public ConnectionAdmission of(String listener) {
         String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
         return new ListenerQuota(listener, number(prefix + RATE), number(prefix + MAX));
     }
@@ -105,7 +105,7 @@ public final class ConnectionQuotas implements ImageListener {
         return perSecond < NONE && spent.waitNs(peer, burstNs - (long) (NS / perSecond), clockNs.getAsLong()) > 0;
     }
 
-    private final class ListenerQuota implements Admission {
+    private final class ListenerQuota implements ConnectionAdmission {
         private final String name;
         private final int rate;
         private final int max;
@@ -118,16 +118,16 @@ public final class ConnectionQuotas implements ImageListener {
         }
 
         @Override
-        public Answer enter(InetAddress peer) {
-            if (open.incrementAndGet() > max) return new Answer(false, 0);
+        public Result enter(InetAddress peer) {
+            if (open.incrementAndGet() > max) return new Result(false, 0);
             AddressRates limits = ofAddresses;
             if (limits.isAny()) {
                 double ofPeer = limits.of(peer);
-                if (isTooFast(peer, ofPeer)) return new Answer(false, NANOSECONDS.toMillis(windowNs));
+                if (isTooFast(peer, ofPeer)) return new Result(false, NANOSECONDS.toMillis(windowNs));
                 take(peer, ofPeer);
             }
-            if (ofNode == NONE && rate == NONE) return Answer.WELCOME;
-            return new Answer(true, Math.max(take(ConnectionQuotas.this, ofNode), take(name, rate)));
+            if (ofNode == NONE && rate == NONE) return Result.WELCOME;
+            return new Result(true, Math.max(take(ConnectionQuotas.this, ofNode), take(name, rate)));
         }
 
         @Override

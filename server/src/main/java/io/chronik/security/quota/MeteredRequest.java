@@ -2,8 +2,8 @@ package io.chronik.security.quota;
 
 import io.chronik.security.quota.ThrottlingHandler.Quotas;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ForwardedRequest;
-import io.chronik.server.net.IdentifiedConnection;
+import io.chronik.server.net.ConnectionControl;
+import io.chronik.server.net.DelegatingRequest;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
@@ -11,10 +11,10 @@ import org.apache.kafka.common.requests.ProduceRequest;
 
 /// A request whose cost is charged to its client's quotas when it completes. If a quota is exceeded, the response
 /// carries the throttle time and the connection is paused. The response itself is not delayed.
-final class MeteredRequest extends ForwardedRequest {
+final class MeteredRequest extends DelegatingRequest {
     private static final long HANDLING = -1;
 
-    private final IdentifiedConnection connection;
+    private final ConnectionControl connection;
     private final ClientQuotas limits;
     private final Quotas quotas;
     /// The time spent on the event loop, or [#HANDLING] while the handler is still running there.
@@ -24,7 +24,7 @@ final class MeteredRequest extends ForwardedRequest {
     /// When the current work off the event loop started; 0 if there is none.
     private volatile long offLoopSinceNs;
 
-    MeteredRequest(ClientRequest request, IdentifiedConnection connection, ClientQuotas limits, Quotas quotas) {
+    MeteredRequest(ClientRequest request, ConnectionControl connection, ClientQuotas limits, Quotas quotas) {
         super(request);
         this.connection = connection;
         this.limits = limits;

@@ -2,7 +2,7 @@ package io.chronik.security.quota;
 
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.IdentifiedConnection;
+import io.chronik.server.net.ConnectionControl;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.quota.QuotaTable;
 import io.chronik.server.quota.QuotaTable.Quota;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Applies the client quotas to the requests of one connection. Runs on the connection's event loop.
 final class ThrottlingHandler implements RequestHandler {
     private final ClientQuotas limits;
-    private final IdentifiedConnection connection;
+    private final ConnectionControl connection;
     private final RequestHandler requests;
     private Quotas known = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);
 
@@ -39,7 +39,7 @@ final class ThrottlingHandler implements RequestHandler {
         }
     }
 
-    ThrottlingHandler(ClientQuotas limits, IdentifiedConnection connection, RequestHandler requests) {
+    ThrottlingHandler(ClientQuotas limits, ConnectionControl connection, RequestHandler requests) {
         this.limits = limits;
         this.connection = connection;
         this.requests = requests;
@@ -51,13 +51,13 @@ final class ThrottlingHandler implements RequestHandler {
     }
 
     @Override
-    public boolean isOpen() {
-        return requests.isOpen();
+    public boolean isAuthenticated() {
+        return requests.isAuthenticated();
     }
 
     @Override
-    public String refusal() {
-        return requests.refusal();
+    public String rejectionReason() {
+        return requests.rejectionReason();
     }
 
     @Override

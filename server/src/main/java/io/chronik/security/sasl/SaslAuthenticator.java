@@ -1,8 +1,8 @@
 package io.chronik.security.sasl;
 
-import io.chronik.server.logging.LogGate;
-import io.chronik.server.net.IdentifiedConnection;
-import io.chronik.server.net.Login;
+import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.ConnectionControl;
 import io.chronik.server.net.RequestHandler;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,9 +11,11 @@ import org.slf4j.event.Level;
 
 /// SASL authentication on one listener. It gives each connection a [SaslConnectionHandler], and logs and counts
 /// the outcomes. Thread-safe.
-public final class SaslAuthenticator implements Login {
-    private static final LogGate REFUSED = new LogGate(LoggerFactory.getLogger(SaslAuthenticator.class), Level.WARN);
-    private static final LogGate FAILED = new LogGate(LoggerFactory.getLogger(SaslAuthenticator.class), Level.ERROR);
+public final class SaslAuthenticator implements ConnectionAuthenticator {
+    private static final RateLimitedLogger REFUSED =
+            new RateLimitedLogger(LoggerFactory.getLogger(SaslAuthenticator.class), Level.WARN);
+    private static final RateLimitedLogger FAILED =
+            new RateLimitedLogger(LoggerFactory.getLogger(SaslAuthenticator.class), Level.ERROR);
 
     private final SaslPolicy rules;
     private final AuthenticationThreads threads;
@@ -27,7 +29,7 @@ public final class SaslAuthenticator implements Login {
     }
 
     @Override
-    public RequestHandler before(IdentifiedConnection connection, RequestHandler requests) {
+    public RequestHandler wrap(ConnectionControl connection, RequestHandler requests) {
         return new SaslConnectionHandler(connection, requests, rules, this);
     }
 
@@ -41,7 +43,7 @@ public final class SaslAuthenticator implements Login {
     }
 
     /// Checks the user again, because it may have been deleted since its credentials were read.
-    void onAccepted(SaslConnectionHandler stage, IdentifiedConnection connection, String mechanism) {
+    void onAccepted(SaslConnectionHandler stage, ConnectionControl connection, String mechanism) {
         meter.onAuthentication(connection.client().listener(), mechanism, true);
         loggedIn.add(stage);
         stage.endIfGone();
@@ -52,7 +54,7 @@ public final class SaslAuthenticator implements Login {
     }
 
     /// `claimed` is untrusted input from the client.
-    void onRefused(IdentifiedConnection connection, String mechanism, String claimed, String cause) {
+    void onRefused(ConnectionControl connection, String mechanism, String claimed, String cause) {
         String known = rules.mechanisms().containsKey(mechanism) ? mechanism : "other";
         meter.onAuthentication(connection.client().listener(), known, false);
         log(connection, mechanism, claimed, cause, "authentication failed");
@@ -65,13 +67,12 @@ public final class SaslAuthenticator implements Login {
     }
 
     /// An authenticated session has expired, or its user has been deleted.
-    void onEnded(IdentifiedConnection connection, SaslSession session, String cause) {
+    void onEnded(ConnectionControl connection, SaslSession session, String cause) {
         String user = session.user().principal().getName();
         log(connection, session.mechanism(), user, cause, "SASL session ended; closing the connection");
     }
 
-    private static void log(
-            IdentifiedConnection connection, String mechanism, String user, String cause, String message) {
+    private static void log(ConnectionControl connection, String mechanism, String user, String cause, String message) {
         var line = REFUSED.line()
                 .addKeyValue("reason", cause)
                 .addKeyValue("listener", connection.client().listener())

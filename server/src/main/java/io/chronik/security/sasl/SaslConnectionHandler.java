@@ -5,8 +5,8 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.chronik.server.net.ClientConnection.CloseEvent;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.IdentifiedConnection;
-import io.chronik.server.net.Login;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.ConnectionControl;
 import io.chronik.server.net.RequestHandler;
 import java.util.ArrayList;
 import org.apache.kafka.common.errors.IllegalSaslStateException;
@@ -39,7 +39,7 @@ final class SaslConnectionHandler implements RequestHandler {
         void refused(String told);
     }
 
-    private final IdentifiedConnection connection;
+    private final ConnectionControl connection;
     private final RequestHandler requests;
     private final SaslPolicy rules;
     private final SaslAuthenticator login;
@@ -54,7 +54,7 @@ final class SaslConnectionHandler implements RequestHandler {
     private volatile boolean closed;
 
     SaslConnectionHandler(
-            IdentifiedConnection connection, RequestHandler requests, SaslPolicy rules, SaslAuthenticator login) {
+            ConnectionControl connection, RequestHandler requests, SaslPolicy rules, SaslAuthenticator login) {
         this.connection = connection;
         this.requests = requests;
         this.rules = rules;
@@ -69,16 +69,16 @@ final class SaslConnectionHandler implements RequestHandler {
     @Override
     public boolean serves(ApiKeys api, short version) {
         boolean known = requests.serves(api, version);
-        return known && (isOpen() || attempt != null || Login.has(api));
+        return known && (isAuthenticated() || attempt != null || ConnectionAuthenticator.precedesAuthentication(api));
     }
 
     @Override
-    public String refusal() {
-        return isOpen() || attempt != null ? requests.refusal() : "request before authentication";
+    public String rejectionReason() {
+        return isAuthenticated() || attempt != null ? requests.rejectionReason() : "request before authentication";
     }
 
     @Override
-    public boolean isOpen() {
+    public boolean isAuthenticated() {
         return attempt == null && (session != null || !rules.required());
     }
 
@@ -94,7 +94,7 @@ final class SaslConnectionHandler implements RequestHandler {
         } else if (now != null && now.isExpired(request.receivedNs())) {
             login.onEnded(connection, now, "the session expired and the client did not re-authenticate");
             request.close("SASL session expired");
-        } else if (isOpen() || request.body() instanceof ApiVersionsRequest) {
+        } else if (isAuthenticated() || request.body() instanceof ApiVersionsRequest) {
             requests.handle(request);
         } else {
             refuseOutOfTurn(request, "SaslAuthenticate without SaslHandshake");

@@ -21,9 +21,9 @@ public final class Apis implements RequestHandler {
 
     private final Map<ApiKeys, ApiHandler> handlers;
     private final Map<ApiKeys, Range> ranges;
-    private final Guard guard;
+    private final RequestInterceptor guard;
 
-    private Apis(Map<ApiKeys, ApiHandler> handlers, Guard guard) {
+    private Apis(Map<ApiKeys, ApiHandler> handlers, RequestInterceptor guard) {
         this.guard = guard;
         this.handlers = new EnumMap<>(handlers);
         this.ranges = new EnumMap<>(ApiKeys.class);
@@ -59,11 +59,11 @@ public final class Apis implements RequestHandler {
     /// Collects handlers; [#build] adds ApiVersions, which answers with what was registered.
     public static final class Builder {
         private final Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
-        private final Guard guard;
+        private final RequestInterceptor guard;
         private boolean forNodes;
 
         /// No request comes to a handler but through `guard`.
-        public Builder(Guard guard) {
+        public Builder(RequestInterceptor guard) {
             this.guard = guard;
         }
 
@@ -121,6 +121,6 @@ public final class Apis implements RequestHandler {
     public void handle(ClientRequest request) {
         ApiHandler handler = handlers.get(request.header().apiKey());
         if (handler == null) throw new UnsupportedVersionException("not served");
-        guard.pass(request, handler);
+        guard.intercept(request, handler);
     }
 }

@@ -2,7 +2,7 @@ package io.chronik.server.authorization;
 
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ForwardedRequest;
+import io.chronik.server.net.DelegatingRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,7 +19,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 ///
 /// @param <Q> the request's data
 /// @param <A> the response's data
-public final class AuthorizedRequest<Q extends ApiMessage, A extends ApiMessage> extends ForwardedRequest {
+public final class AuthorizedRequest<Q extends ApiMessage, A extends ApiMessage> extends DelegatingRequest {
     private final Q data;
     private final ClientPermissions permissions;
     private final TopicLookup topics;

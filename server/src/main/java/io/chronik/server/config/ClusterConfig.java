@@ -8,12 +8,13 @@ import java.util.TreeMap;
 
 /// How the node takes part in a cluster. Times in milliseconds.
 ///
-/// `founders` has the nodes that form a new cluster, by id, with their internal addresses (`--cluster`); empty, or only
+/// `initialVoters` has the nodes that form a new cluster, by id, with their internal addresses (`--cluster`); empty, or
+/// only
 /// this node, when it founds one by itself or joins. `members` are the internal addresses of other nodes, whose cluster
 /// this node joins when its data directory is new (`--join`). `dynamicQuorum` says whether it may bootstrap a cluster
 /// with them when they have none.
 public record ClusterConfig(
-        Map<Integer, HostPort> founders,
+        Map<Integer, HostPort> initialVoters,
         List<HostPort> members,
         DynamicQuorum dynamicQuorum,
         long heartbeatMs,
@@ -23,7 +24,7 @@ public record ClusterConfig(
         Quorum quorum,
         Replication replication) {
     public ClusterConfig {
-        founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
+        initialVoters = Collections.unmodifiableSortedMap(new TreeMap<>(initialVoters));
         members = List.copyOf(members);
     }
 
@@ -50,8 +51,8 @@ public record ClusterConfig(
             boolean rackAware) {}
 
     /// Whether this node, when its data directory is new, begins a cluster without asking anybody.
-    public boolean foundsAlone() {
-        return founders.size() <= 1 && members.isEmpty();
+    public boolean bootstrapsAlone() {
+        return initialVoters.size() <= 1 && members.isEmpty();
     }
 
     /// The lowest id: it founds the cluster when all the others have said that there is none.
@@ -60,16 +61,16 @@ public record ClusterConfig(
     }
 
     private SortedMap<Integer, HostPort> sorted() {
-        return new TreeMap<>(founders);
+        return new TreeMap<>(initialVoters);
     }
 
     public static ClusterConfig of(
             NodeSettings settings,
-            Map<Integer, HostPort> founders,
+            Map<Integer, HostPort> initialVoters,
             List<HostPort> members,
             DynamicQuorum dynamicQuorum) {
         return new ClusterConfig(
-                founders,
+                initialVoters,
                 members,
                 dynamicQuorum,
                 settings.number("broker.heartbeat.interval.ms"),

@@ -23,7 +23,7 @@ public final class NodeSettings {
         this(catalog, set, Set.of());
     }
 
-    /// While a configuration is checked: whoever asks for one of `refused` gets a [RefusedSetting].
+    /// While a configuration is checked: whoever asks for one of `refused` gets a [InvalidSettingRead].
     public NodeSettings(KafkaConfigCatalog catalog, Map<String, String> set, Set<String> refused) {
         this.catalog = catalog;
         this.set = Collections.unmodifiableMap(new TreeMap<>(set));
@@ -77,7 +77,7 @@ public final class NodeSettings {
     }
 
     private void requireAccepted(String name) {
-        if (refused.contains(name)) throw new RefusedSetting(name);
+        if (refused.contains(name)) throw new InvalidSettingRead(name);
     }
 
     private String required(String name) {

@@ -19,13 +19,13 @@ import org.apache.kafka.common.requests.AbstractResponse;
 /// @param answered what must be true on the node that was asked before it answers
 /// @param timeoutMs how long that node waits for the controller
 public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
-        ApiKeys api, Work<Q, A> work, Response<A> response, Answered answered, ToIntFunction<Q> timeoutMs) {
+        ApiKeys api, Work<Q, A> work, Response<A> response, RespondWhen respondWhen, ToIntFunction<Q> timeoutMs) {
 
     private static final int TIMEOUT_MS = 30_000;
 
     static <Q extends ApiMessage, A extends ApiMessage> ControllerRequest<Q, A> decided(
             ApiKeys api,
-            Answered answered,
+            RespondWhen answered,
             ToIntFunction<Q> timeoutMs,
             Decider<Q, A> decider,
             Function<A, AbstractResponse> response) {
@@ -34,7 +34,7 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
     }
 
     /// Of requests that name no time.
-    static int usual(ApiMessage request) {
+    static int defaultTimeoutMs(ApiMessage request) {
         return TIMEOUT_MS;
     }
 
@@ -43,16 +43,16 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
         record Decide<Q, A>(Decider<Q, A> decider) implements Work<Q, A> {}
 
         /// The metadata quorum answers, after the request was completed with what the image knows.
-        record AskQuorum<Q, A>(BiFunction<Q, ClusterImage, Q> completed) implements Work<Q, A> {}
+        record ForwardToQuorum<Q, A>(BiFunction<Q, ClusterImage, Q> completed) implements Work<Q, A> {}
     }
 
     @FunctionalInterface
     public interface Decider<Q, A> {
-        Decision<A> decide(Q request, Grounds grounds);
+        Decision<A> decide(Q request, Context grounds);
     }
 
     /// What a decision rests on; `newest` has all decisions before it.
-    public record Grounds(
+    public record Context(
             ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {}
 
     @FunctionalInterface
@@ -60,12 +60,12 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
         AbstractResponse of(A answer, short version);
     }
 
-    public enum Answered {
+    public enum RespondWhen {
         /// Nothing: nobody looks for it in the image.
-        AT_ONCE,
+        COMMITTED,
         /// Its image has the change, and those who follow the image know.
-        WHEN_KNOWN,
+        PUBLISHED,
         /// Besides, it has opened, changed or deleted its replicas.
-        WHEN_DONE
+        REPLICAS_UPDATED
     }
 }

@@ -1,15 +1,15 @@
 package io.chronik.server.controller;
 
-import static io.chronik.server.controller.ControllerRequest.Answered.AT_ONCE;
-import static io.chronik.server.controller.ControllerRequest.Answered.WHEN_DONE;
-import static io.chronik.server.controller.ControllerRequest.Answered.WHEN_KNOWN;
+import static io.chronik.server.controller.ControllerRequest.RespondWhen.COMMITTED;
+import static io.chronik.server.controller.ControllerRequest.RespondWhen.PUBLISHED;
+import static io.chronik.server.controller.ControllerRequest.RespondWhen.REPLICAS_UPDATED;
 
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.metadata.controller.nodes.Membership;
+import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.ProducerIds;
-import io.chronik.metadata.controller.nodes.Removal;
+import io.chronik.metadata.controller.nodes.UnregisterNode;
 import io.chronik.metadata.controller.partitions.AlterPartitions;
 import io.chronik.metadata.controller.partitions.AlterReassignments;
 import io.chronik.metadata.controller.partitions.ElectLeaders;
@@ -17,7 +17,7 @@ import io.chronik.metadata.controller.partitions.ListReassignments;
 import io.chronik.metadata.controller.topics.CreatePartitions;
 import io.chronik.metadata.controller.topics.CreateTopics;
 import io.chronik.metadata.controller.topics.DeleteTopics;
-import io.chronik.metadata.controller.topics.PartitionQuota;
+import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.server.controller.ControllerRequest.Work;
 import io.chronik.server.quota.MutationQuotas;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class ControllerRequests {
     public static final ControllerRequest<CreateTopicsRequestData, CreateTopicsResponseData> CREATE_TOPICS =
             ControllerRequest.decided(
                     ApiKeys.CREATE_TOPICS,
-                    WHEN_DONE,
+                    REPLICAS_UPDATED,
                     CreateTopicsRequestData::timeoutMs,
                     (asked, on) -> counted(
                             asked,
@@ -102,7 +102,7 @@ public final class ControllerRequests {
                                     on.newest(),
                                     on.settings(),
                                     on.catalog(),
-                                    RequestMark.topicIds(asked),
+                                    IdempotencyKey.topicIds(asked),
                                     quota),
                             CreateTopicsResponseData::setThrottleTimeMs),
                     CreateTopicsResponse::new);
@@ -110,7 +110,7 @@ public final class ControllerRequests {
     public static final ControllerRequest<DeleteTopicsRequestData, DeleteTopicsResponseData> DELETE_TOPICS =
             ControllerRequest.decided(
                     ApiKeys.DELETE_TOPICS,
-                    WHEN_DONE,
+                    REPLICAS_UPDATED,
                     DeleteTopicsRequestData::timeoutMs,
                     (asked, on) -> counted(
                             asked,
@@ -123,7 +123,7 @@ public final class ControllerRequests {
     public static final ControllerRequest<CreatePartitionsRequestData, CreatePartitionsResponseData> CREATE_PARTITIONS =
             ControllerRequest.decided(
                     ApiKeys.CREATE_PARTITIONS,
-                    WHEN_DONE,
+                    REPLICAS_UPDATED,
                     CreatePartitionsRequestData::timeoutMs,
                     (asked, on) -> counted(
                             asked,
@@ -137,12 +137,12 @@ public final class ControllerRequests {
     /// Counts the partitions that change for whoever asked. Since `strictSince` clients can be refused for their quota.
     private static <A> Decision<A> counted(
             ApiMessage asked,
-            ControllerRequest.Grounds on,
+            ControllerRequest.Context on,
             short strictSince,
-            Function<PartitionQuota, Decision<A>> decider,
+            Function<PartitionMutationQuota, Decision<A>> decider,
             ObjIntConsumer<A> throttle) {
         Requester requester = Requester.of(asked);
-        if (requester.isNode()) return decider.apply(PartitionQuota.NONE);
+        if (requester.isNode()) return decider.apply(PartitionMutationQuota.NONE);
         MutationQuotas.RequestQuota share = on.limits()
                 .of(
                         on.newest().security(),
@@ -159,8 +159,8 @@ public final class ControllerRequests {
     public static final ControllerRequest<AlterConfigsRequestData, AlterConfigsResponseData> ALTER_CONFIGS =
             ControllerRequest.decided(
                     ApiKeys.ALTER_CONFIGS,
-                    WHEN_KNOWN,
-                    ControllerRequest::usual,
+                    PUBLISHED,
+                    ControllerRequest::defaultTimeoutMs,
                     (asked, on) -> AlterConfigs.decide(
                             AlterConfigs.REPLACING, asked, on.newest(), on.settings(), on.catalog()),
                     AlterConfigsResponse::new);
@@ -168,8 +168,8 @@ public final class ControllerRequests {
     public static final ControllerRequest<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData>
             INCREMENTAL_ALTER_CONFIGS = ControllerRequest.decided(
                     ApiKeys.INCREMENTAL_ALTER_CONFIGS,
-                    WHEN_KNOWN,
-                    ControllerRequest::usual,
+                    PUBLISHED,
+                    ControllerRequest::defaultTimeoutMs,
                     (asked, on) -> AlterConfigs.decide(
                             AlterConfigs.INCREMENTAL, asked, on.newest(), on.settings(), on.catalog()),
                     IncrementalAlterConfigsResponse::new);
@@ -177,10 +177,10 @@ public final class ControllerRequests {
     public static final ControllerRequest<UpdateFeaturesRequestData, UpdateFeaturesResponseData> UPDATE_FEATURES =
             ControllerRequest.decided(
                     ApiKeys.UPDATE_FEATURES,
-                    WHEN_KNOWN,
+                    PUBLISHED,
                     UpdateFeaturesRequestData::timeoutMs,
                     (asked, on) -> FeatureUpdates.decide(
-                            asked, on.newest(), on.settings().levels()),
+                            asked, on.newest(), on.settings().metadataVersions()),
                     UpdateFeaturesResponse::new);
 
     // ---- Who has which replica, and who leads ----
@@ -188,7 +188,7 @@ public final class ControllerRequests {
     public static final ControllerRequest<ElectLeadersRequestData, ElectLeadersResponseData> ELECT_LEADERS =
             ControllerRequest.decided(
                     ApiKeys.ELECT_LEADERS,
-                    WHEN_KNOWN,
+                    PUBLISHED,
                     ElectLeadersRequestData::timeoutMs,
                     (asked, on) -> ElectLeaders.decide(asked, on.newest()),
                     ElectLeadersResponse::new);
@@ -197,7 +197,7 @@ public final class ControllerRequests {
                     AlterPartitionReassignmentsRequestData, AlterPartitionReassignmentsResponseData>
             ALTER_PARTITION_REASSIGNMENTS = ControllerRequest.decided(
                     ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
-                    WHEN_KNOWN,
+                    PUBLISHED,
                     AlterPartitionReassignmentsRequestData::timeoutMs,
                     (asked, on) -> AlterReassignments.decide(
                             asked, on.newest(), on.settings().memory()),
@@ -206,7 +206,7 @@ public final class ControllerRequests {
     public static final ControllerRequest<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData>
             LIST_PARTITION_REASSIGNMENTS = ControllerRequest.decided(
                     ApiKeys.LIST_PARTITION_REASSIGNMENTS,
-                    AT_ONCE,
+                    COMMITTED,
                     ListPartitionReassignmentsRequestData::timeoutMs,
                     (asked, on) -> new Decision<>(List.of(), ListReassignments.answer(asked, on.newest())),
                     ListPartitionReassignmentsResponse::new);
@@ -217,10 +217,10 @@ public final class ControllerRequests {
     public static final ControllerRequest<UnregisterBrokerRequestData, UnregisterBrokerResponseData> UNREGISTER_BROKER =
             ControllerRequest.decided(
                     ApiKeys.UNREGISTER_BROKER,
-                    WHEN_KNOWN,
-                    ControllerRequest::usual,
+                    PUBLISHED,
+                    ControllerRequest::defaultTimeoutMs,
                     (asked, on) -> new Decision<>(
-                            Removal.decide(asked.brokerId(), on.newest(), on.settings(), on.catalog())
+                            UnregisterNode.decide(asked.brokerId(), on.newest(), on.settings(), on.catalog())
                                     .commands(),
                             new UnregisterBrokerResponseData()),
                     UnregisterBrokerResponse::new);
@@ -228,26 +228,26 @@ public final class ControllerRequests {
     public static final ControllerRequest<DescribeQuorumRequestData, DescribeQuorumResponseData> DESCRIBE_QUORUM =
             new ControllerRequest<>(
                     ApiKeys.DESCRIBE_QUORUM,
-                    new Work.AskQuorum<>((asked, _) -> asked),
+                    new Work.ForwardToQuorum<>((asked, _) -> asked),
                     (answer, version) -> new DescribeQuorumResponse(VoterRequests.described(answer, version)),
-                    AT_ONCE,
-                    ControllerRequest::usual);
+                    COMMITTED,
+                    ControllerRequest::defaultTimeoutMs);
 
     public static final ControllerRequest<AddRaftVoterRequestData, AddRaftVoterResponseData> ADD_RAFT_VOTER =
             new ControllerRequest<>(
                     ApiKeys.ADD_RAFT_VOTER,
-                    new Work.AskQuorum<>(VoterRequests::withAddress),
+                    new Work.ForwardToQuorum<>(VoterRequests::withAddress),
                     (answer, _) -> new AddRaftVoterResponse(answer),
-                    WHEN_KNOWN,
+                    PUBLISHED,
                     AddRaftVoterRequestData::timeoutMs);
 
     public static final ControllerRequest<RemoveRaftVoterRequestData, RemoveRaftVoterResponseData> REMOVE_RAFT_VOTER =
             new ControllerRequest<>(
                     ApiKeys.REMOVE_RAFT_VOTER,
-                    new Work.AskQuorum<>((asked, _) -> asked),
+                    new Work.ForwardToQuorum<>((asked, _) -> asked),
                     (answer, _) -> new RemoveRaftVoterResponse(answer),
-                    WHEN_KNOWN,
-                    ControllerRequest::usual);
+                    PUBLISHED,
+                    ControllerRequest::defaultTimeoutMs);
 
     // ---- What nodes ask for themselves ----
 
@@ -255,8 +255,8 @@ public final class ControllerRequests {
     public static final ControllerRequest<AlterPartitionRequestData, AlterPartitionResponseData> ALTER_PARTITION =
             ControllerRequest.decided(
                     ApiKeys.ALTER_PARTITION,
-                    WHEN_KNOWN,
-                    ControllerRequest::usual,
+                    PUBLISHED,
+                    ControllerRequest::defaultTimeoutMs,
                     (asked, on) -> AlterPartitions.decide(asked, on.newest()),
                     AlterPartitionResponse::new);
 
@@ -264,9 +264,9 @@ public final class ControllerRequests {
     public static final ControllerRequest<AssignReplicasToDirsRequestData, AssignReplicasToDirsResponseData>
             ASSIGN_REPLICAS_TO_DIRS = ControllerRequest.decided(
                     ApiKeys.ASSIGN_REPLICAS_TO_DIRS,
-                    WHEN_KNOWN,
-                    ControllerRequest::usual,
-                    (asked, on) -> new Membership(on.newest(), on.settings(), on.catalog()).loseReplicas(asked),
+                    PUBLISHED,
+                    ControllerRequest::defaultTimeoutMs,
+                    (asked, on) -> new NodeLifecycle(on.newest(), on.settings(), on.catalog()).loseReplicas(asked),
                     AssignReplicasToDirsResponse::new);
 
     /// Gives a node a block of producer ids, never handed out twice in the life of the cluster. The node waits for less
@@ -274,14 +274,14 @@ public final class ControllerRequests {
     public static final ControllerRequest<AllocateProducerIdsRequestData, AllocateProducerIdsResponseData>
             ALLOCATE_PRODUCER_IDS = ControllerRequest.decided(
                     ApiKeys.ALLOCATE_PRODUCER_IDS,
-                    AT_ONCE,
+                    COMMITTED,
                     _ -> PRODUCER_IDS_TIMEOUT_MS,
                     (asked, on) -> ProducerIds.allocate(asked, on.newest()),
                     AllocateProducerIdsResponse::new);
 
     /// What clients ask for; a node sends it on.
     public static final List<ControllerRequest<?, ?>> OF_CLIENTS = joined(
-            UserRequests.ALL,
+            SecurityRequests.ALL,
             CREATE_TOPICS,
             DELETE_TOPICS,
             CREATE_PARTITIONS,

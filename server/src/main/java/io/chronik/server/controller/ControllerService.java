@@ -7,9 +7,9 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.metadata.controller.nodes.Membership;
-import io.chronik.metadata.controller.nodes.Registration;
-import io.chronik.server.controller.ControllerRequest.Grounds;
+import io.chronik.metadata.controller.nodes.NodeLifecycle;
+import io.chronik.metadata.controller.nodes.NodeRegistration;
+import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.controller.DecisionQueue.Origin;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.ImageListener;
@@ -66,7 +66,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
     private final AtomicInteger pending = new AtomicInteger();
-    private final ControllerTimes times;
+    private final ControllerTimeouts times;
     private final MutationQuotas limits;
     private final DecisionQueue decisions;
     private Role role = new Role.Starting(new ArrayList<>());
@@ -84,7 +84,11 @@ public final class ControllerService implements MetadataService, RaftHost.Events
 
         /// `newest`: the image with everything proposed. `last`: completes when the last proposal is applied.
         record Leading(
-                int epoch, ClusterImage newest, CompletableFuture<Long> last, NodeSupervision nodes, Upkeep upkeep)
+                int epoch,
+                ClusterImage newest,
+                CompletableFuture<Long> last,
+                NodeSupervision nodes,
+                ControllerTasks upkeep)
                 implements Role {}
     }
 
@@ -116,7 +120,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         this.settings = settings;
         this.catalog = catalog;
         this.limits = new MutationQuotas(settings.brokerProperties(), System::nanoTime);
-        this.times = ControllerTimes.of(settings.brokerProperties());
+        this.times = ControllerTimeouts.of(settings.brokerProperties());
     }
 
     /// How this node, when it becomes the controller, finds out who is gone. Set before the metadata starts;
@@ -151,14 +155,14 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     }
 
     @Override
-    public <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> ask(
+    public <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(
             ControllerRequest<Q, A> what, Q request) {
         return switch (what.work()) {
             case ControllerRequest.Work.Decide<Q, A>(var decider) ->
                 decide(
                         originOf(what),
-                        newest -> decider.decide(request, new Grounds(newest, settings, catalog, limits)));
-            case ControllerRequest.Work.AskQuorum<Q, A>(var completed) ->
+                        newest -> decider.decide(request, new Context(newest, settings, catalog, limits)));
+            case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
                 askQuorum(what.api(), completed.apply(request, image.current()));
         };
     }
@@ -181,10 +185,10 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// Partitions that it leads begin a new leader epoch. Called once, when the listeners' addresses are known.
     public CompletableFuture<Long> registerNode(
             List<NodeImage.Endpoint> endpoints, @Nullable String rack, Uuid directoryId) {
-        Registration process = new Registration(
-                identity.nodeId(), directoryId, Uuid.randomUuid(), endpoints, rack, Registration.UNKNOWN);
-        return decide(newest -> new Membership(newest, settings, catalog).registerAlone(process))
-                .thenApply(Membership.Registered::epoch);
+        NodeRegistration process = new NodeRegistration(
+                identity.nodeId(), directoryId, Uuid.randomUuid(), endpoints, rack, NodeRegistration.UNKNOWN);
+        return decide(newest -> new NodeLifecycle(newest, settings, catalog).registerAlone(process))
+                .thenApply(NodeLifecycle.Registered::epoch);
     }
 
     // ---- What nodes ask of the controller, on the internal listener ----
@@ -195,7 +199,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             return CompletableFuture.failedFuture(new InconsistentClusterIdException(
                     "This is cluster " + identity.clusterId() + ", not " + request.clusterId() + "."));
         }
-        return asController(leading -> leading.nodes().register(Registrations.of(request)))
+        return asController(leading -> leading.nodes().register(RegistrationRequests.of(request)))
                 .thenApply(registered -> new BrokerRegistrationResponseData().setBrokerEpoch(registered.epoch()));
     }
 
@@ -240,8 +244,10 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private void lead(int epoch, ClusterImage committed) {
         Term term = new Term(epoch);
         NodeSupervision nodes = new NodeSupervision(lane, identity.nodeId(), term, settings, catalog, times);
-        Upkeep.Voters voters = Upkeep.Voters.of(raft, identity.clusterId(), settings.brokerProperties());
-        Upkeep upkeep = new Upkeep(lane, term, nodes.liveness(), settings, catalog, times.balanceMs(), voters);
+        ControllerTasks.Voters voters =
+                ControllerTasks.Voters.of(raft, identity.clusterId(), settings.brokerProperties());
+        ControllerTasks upkeep =
+                new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, times.balanceMs(), voters);
         role = new Role.Leading(
                 epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, upkeep);
         nodes.begin(lastController, times.fetchTimeoutMs(), probe);
@@ -340,7 +346,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             if (decided.commands().isEmpty()) return () -> onDecided(leading, answer, reply);
             ClusterImage newest = leading.newest();
             for (Command command : decided.commands()) {
-                settings.levels().check(command, newest);
+                settings.metadataVersions().check(command, newest);
                 newest = newest.apply(command);
             }
             CompletableFuture<Long> applied = raft.propose(leading.epoch(), decided.commands());

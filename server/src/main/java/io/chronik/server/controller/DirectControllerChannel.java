@@ -1,7 +1,7 @@
 package io.chronik.server.controller;
 
 import io.chronik.base.Lane;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
@@ -50,7 +50,7 @@ public final class DirectControllerChannel implements ControllerChannel {
     public <R extends AbstractResponse> CompletableFuture<R> send(
             AbstractRequest.Builder<?> request, long timeoutMs, Class<R> type) {
         CompletableFuture<R> answer = new CompletableFuture<>();
-        Errand<R> errand = new Errand<>(request, lane.nowMs() + timeoutMs, type, answer);
+        PendingRequest<R> errand = new PendingRequest<>(request, lane.nowMs() + timeoutMs, type, answer);
         lane.execute(errand::attempt);
         return answer;
     }
@@ -102,14 +102,15 @@ public final class DirectControllerChannel implements ControllerChannel {
 
     /// One request until it is answered; on the lane. `turn` counts attempts and pauses: what belongs to an earlier
     /// turn is void.
-    private final class Errand<R extends AbstractResponse> {
+    private final class PendingRequest<R extends AbstractResponse> {
         private final AbstractRequest.Builder<?> request;
         private final long deadlineMs;
         private final Class<R> type;
         private final CompletableFuture<R> answer;
         private int turn;
 
-        Errand(AbstractRequest.Builder<?> request, long deadlineMs, Class<R> type, CompletableFuture<R> answer) {
+        PendingRequest(
+                AbstractRequest.Builder<?> request, long deadlineMs, Class<R> type, CompletableFuture<R> answer) {
             this.request = request;
             this.deadlineMs = deadlineMs;
             this.type = type;
@@ -150,7 +151,7 @@ public final class DirectControllerChannel implements ControllerChannel {
             });
         }
 
-        private void onAnswer(int mine, @Nullable PeerAnswer got, @Nullable Throwable failure) {
+        private void onAnswer(int mine, @Nullable PeerResponse got, @Nullable Throwable failure) {
             if (got != null) got.release().run(); // No answer of a controller has records.
             if (mine != turn || answer.isDone()) return;
             if (got == null) again(failure == null ? new DisconnectException() : failure);

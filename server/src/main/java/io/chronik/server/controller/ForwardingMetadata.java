@@ -20,8 +20,9 @@ import org.apache.kafka.common.requests.AbstractResponse;
 /// which is sent the request as it came. In both cases the answer waits here, and nowhere else, until this node is as
 /// far as the request's row says.
 ///
-/// A request whose answer was lost is sent again. The controller knows it by its [RequestMark], so topics that it made
-/// the first time are its own; [LateAnswers] has the rest.
+/// A request whose answer was lost is sent again. The controller knows it by its [IdempotencyKey], so topics that it
+/// made
+/// the first time are its own; [RetriedResponses] has the rest.
 public final class ForwardingMetadata implements MetadataService {
     private static final long MIN_TIMEOUT_MS = 5_000;
     private static final long MAX_TIMEOUT_MS = 60_000;
@@ -68,20 +69,20 @@ public final class ForwardingMetadata implements MetadataService {
     }
 
     @Override
-    public <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> ask(
+    public <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(
             ControllerRequest<Q, A> what, Q request) {
-        RequestMark.renew(request);
+        IdempotencyKey.renew(request);
         ClusterImage before = image.current();
         CompletableFuture<A> answer = local.controllerId() == self
-                ? local.ask(what, request)
+                ? local.submit(what, request)
                         .exceptionallyCompose(failure -> notLeading(failure)
                                 ? sendOn(what, request, before, true)
                                 : CompletableFuture.failedFuture(failure))
                 : sendOn(what, request, before, false);
-        return switch (what.answered()) {
-            case AT_ONCE -> answer;
-            case WHEN_KNOWN -> answer.thenCompose(decided -> image.published().thenApply(_ -> decided));
-            case WHEN_DONE ->
+        return switch (what.respondWhen()) {
+            case COMMITTED -> answer;
+            case PUBLISHED -> answer.thenCompose(decided -> image.published().thenApply(_ -> decided));
+            case REPLICAS_UPDATED ->
                 answer.thenCompose(decided ->
                         image.published().thenCompose(_ -> done.get()).thenApply(_ -> decided));
         };
@@ -92,14 +93,14 @@ public final class ForwardingMetadata implements MetadataService {
     @SuppressWarnings("unchecked") // The API decides the type of its answer's data.
     private <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> sendOn(
             ControllerRequest<Q, A> what, Q request, ClusterImage before, boolean repeated) {
-        AsItCame errand = new AsItCame(what.api(), request);
+        ForwardedRequestBuilder errand = new ForwardedRequestBuilder(what.api(), request);
         long timeoutMs = Math.clamp(what.timeoutMs().applyAsInt(request), MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
         CompletableFuture<A> answer = controller
                 .send(errand, timeoutMs, AbstractResponse.class)
                 .thenApply(response -> (A) compacted(response.data()));
-        if (what.answered() == ControllerRequest.Answered.AT_ONCE) return answer;
+        if (what.respondWhen() == ControllerRequest.RespondWhen.COMMITTED) return answer;
         return answer.thenCompose(decided -> controller.barrier(timeoutMs).thenApply(_ -> {
-            if (repeated || errand.timesSent() > 1) LateAnswers.settle(request, decided, before, image.current());
+            if (repeated || errand.timesSent() > 1) RetriedResponses.settle(request, decided, before, image.current());
             return decided;
         }));
     }

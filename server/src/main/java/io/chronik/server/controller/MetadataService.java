@@ -22,5 +22,5 @@ public interface MetadataService {
     /// Asks the controller. The future completes when what it decided is committed, and as far as the request's row
     /// says, true here: whoever got the answer reads his own write. It completes exceptionally with a Kafka
     /// `ApiException` (NOT_CONTROLLER, REQUEST_TIMED_OUT...) when the whole request failed.
-    <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> ask(ControllerRequest<Q, A> what, Q request);
+    <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(ControllerRequest<Q, A> what, Q request);
 }

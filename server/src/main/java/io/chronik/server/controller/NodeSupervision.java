@@ -7,9 +7,9 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.metadata.controller.nodes.Membership;
-import io.chronik.metadata.controller.nodes.Membership.Registered;
-import io.chronik.metadata.controller.nodes.Registration;
+import io.chronik.metadata.controller.nodes.NodeLifecycle;
+import io.chronik.metadata.controller.nodes.NodeLifecycle.Registered;
+import io.chronik.metadata.controller.nodes.NodeRegistration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +56,7 @@ final class NodeSupervision {
             Decisions decisions,
             ControllerSettings settings,
             ConfigCatalog catalog,
-            ControllerTimes times) {
+            ControllerTimeouts times) {
         this.lane = lane;
         this.self = self;
         this.decisions = decisions;
@@ -88,7 +88,7 @@ final class NodeSupervision {
         return liveness;
     }
 
-    CompletableFuture<Registered> register(Registration process) {
+    CompletableFuture<Registered> register(NodeRegistration process) {
         CompletableFuture<Registered> registered = decisions.decide(newest -> {
             Decision<Registered> decision = membership(newest).register(process, liveness::isHeard);
             liveness.onRegistering(process.nodeId(), decision.reply().epoch(), lane.nowMs());
@@ -98,7 +98,7 @@ final class NodeSupervision {
         return registered;
     }
 
-    private void onRegistered(Registration process, Registered done) {
+    private void onRegistered(NodeRegistration process, Registered done) {
         long index = decisions.committed().appliedIndex();
         lane.execute(() -> {
             liveness.onRegistered(process.nodeId(), done.epoch(), index);
@@ -108,7 +108,7 @@ final class NodeSupervision {
         });
     }
 
-    private void tell(Registration process, Registered done) {
+    private void tell(NodeRegistration process, Registered done) {
         var line = done.lostData() ? LOG.atError() : aboutNode(process.nodeId());
         line.addKeyValue("node", process.nodeId())
                 .addKeyValue("epoch", done.epoch())
@@ -124,7 +124,7 @@ final class NodeSupervision {
     }
 
     CompletableFuture<BrokerHeartbeatResponseData> heartbeat(BrokerHeartbeatRequestData beat, long connection) {
-        NodeImage node = Membership.checked(decisions.newest(), beat.brokerId(), beat.brokerEpoch());
+        NodeImage node = NodeLifecycle.checked(decisions.newest(), beat.brokerId(), beat.brokerEpoch());
         boolean caughtUp =
                 liveness.onHeartbeat(node.id(), node.epoch(), connection, beat.currentMetadataOffset(), lane.nowMs());
         Optional<Function<ClusterImage, Decision<Boolean>>> change = change(node, beat, caughtUp);
@@ -243,7 +243,7 @@ final class NodeSupervision {
         var _ = decisions.decide(newest -> new Decision<>(commands.apply(newest), true));
     }
 
-    private Membership membership(ClusterImage image) {
-        return new Membership(image, settings, catalog);
+    private NodeLifecycle membership(ClusterImage image) {
+        return new NodeLifecycle(image, settings, catalog);
     }
 }

@@ -118,7 +118,7 @@ public final class CoordinatorTopic {
     }
 
     private CompletableFuture<Void> create() {
-        return metadata.ask(ControllerRequests.CREATE_TOPICS, creation()).handle((response, failure) -> {
+        return metadata.submit(ControllerRequests.CREATE_TOPICS, creation()).handle((response, failure) -> {
             Errors error =
                     failure == null ? resultOf(response) : Errors.forException(CoordinatorRequest.causeOf(failure));
             if (error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS) return null;

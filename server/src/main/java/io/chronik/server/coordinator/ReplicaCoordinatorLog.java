@@ -7,7 +7,7 @@ import io.chronik.log.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import io.chronik.server.api.records.TransactionGate;
+import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.partitions.TopicSettingsSource;
@@ -33,7 +33,7 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
     private final PartitionRegistry registry;
     private final TopicSettingsSource settings;
     private final Executor workers;
-    private final TransactionGate gate;
+    private final TransactionVerifier gate;
 
     /// One for each coordinator that is up, from before it reads its partition.
     private final Map<TopicPartition, Watch> watches = new ConcurrentHashMap<>();
@@ -48,7 +48,7 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
             PartitionRegistry registry,
             TopicSettingsSource settings,
             Executor workers,
-            TransactionGate gate) {
+            TransactionVerifier gate) {
         this.metadata = metadata;
         this.registry = registry;
         this.settings = settings;
@@ -78,7 +78,7 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
             else admitted.completeExceptionally(error.exception());
         };
         gate.pass(
-                new TransactionGate.Writer(transactionalId, producerId, producerEpoch),
+                new TransactionVerifier.Writer(transactionalId, producerId, producerEpoch),
                 adds,
                 Map.of(leading(id), entry));
         return admitted;

@@ -1,6 +1,6 @@
 package io.chronik.server.coordinator;
 
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +16,7 @@ record RequiredMetadataVersion(MetadataService metadata, short level, String top
     private static final int TIMEOUT_MS = 15_000;
 
     boolean isInForce() {
-        return MetadataLevels.inForce(metadata.image()) >= level;
+        return MetadataVersions.finalized(metadata.image()) >= level;
     }
 
     /// Fails with COORDINATOR_NOT_AVAILABLE and a sentence that names a node that does not know the level, while
@@ -26,10 +26,10 @@ record RequiredMetadataVersion(MetadataService metadata, short level, String top
         UpdateFeaturesRequestData request = new UpdateFeaturesRequestData().setTimeoutMs(TIMEOUT_MS);
         request.featureUpdates()
                 .add(new FeatureUpdateKey()
-                        .setFeature(MetadataLevels.FEATURE)
+                        .setFeature(MetadataVersions.FEATURE)
                         .setMaxVersionLevel(level)
                         .setUpgradeType(UpgradeType.UPGRADE.code()));
-        return metadata.ask(ControllerRequests.UPDATE_FEATURES, request).handle((answer, failure) -> {
+        return metadata.submit(ControllerRequests.UPDATE_FEATURES, request).handle((answer, failure) -> {
             if (failure != null) throw unavailable("The controller can't be asked: " + failure.getMessage());
             if (answer.errorCode() != Errors.NONE.code()) throw unavailable(answer.errorMessage());
             return null;

@@ -2,7 +2,7 @@ package io.chronik.server.http;
 
 import io.chronik.admin.Json;
 import io.chronik.server.config.HttpConfig;
-import io.chronik.server.net.NetListener;
+import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.transport.BindFailure;
 import java.io.IOException;
@@ -101,7 +101,7 @@ public final class AdminHttp implements AutoCloseable {
     private volatile Site site = Site.NONE;
 
     private AdminHttp(
-            InetSocketAddress address, Encryption encryption, NetListener metrics, HttpConfig config, Routes routes)
+            InetSocketAddress address, Encryption encryption, NetworkMeter metrics, HttpConfig config, Routes routes)
             throws BindFailure {
         List<String> names = new ArrayList<>(config.hosts());
         names.add(address.getHostString());
@@ -116,7 +116,7 @@ public final class AdminHttp implements AutoCloseable {
     public static AdminHttp start(
             InetSocketAddress address,
             Encryption encryption,
-            NetListener metrics,
+            NetworkMeter metrics,
             HttpConfig config,
             Map<String, Route> routes)
             throws BindFailure {

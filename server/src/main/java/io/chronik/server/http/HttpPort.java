@@ -1,10 +1,10 @@
 package io.chronik.server.http;
 
 import io.chronik.server.http.AdminHttp.Content;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.listener.OtherPort;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.listener.CustomProtocolListener;
 import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.TlsRefusals;
+import io.chronik.server.net.tls.TlsRejections;
 import io.chronik.server.net.transport.BindFailure;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
@@ -32,7 +32,7 @@ final class HttpPort implements AutoCloseable {
     record Shared(
             Limits limits,
             Encryption encryption,
-            TlsRefusals refusals,
+            TlsRejections refusals,
             Pages pages,
             Executor threads,
             Semaphore connections,
@@ -40,20 +40,20 @@ final class HttpPort implements AutoCloseable {
 
     private static final String LISTENER = "HTTP";
 
-    private final OtherPort port;
+    private final CustomProtocolListener port;
     private final ExecutorService threads;
 
-    private HttpPort(OtherPort port, ExecutorService threads) {
+    private HttpPort(CustomProtocolListener port, ExecutorService threads) {
         this.port = port;
         this.threads = threads;
     }
 
     /// Serves at once.
     static HttpPort open(
-            InetSocketAddress address, Limits limits, Encryption encryption, NetListener metrics, Pages pages)
+            InetSocketAddress address, Limits limits, Encryption encryption, NetworkMeter metrics, Pages pages)
             throws BindFailure {
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        TlsRefusals refusals = new TlsRefusals(LISTENER, metrics);
+        TlsRejections refusals = new TlsRejections(LISTENER, metrics);
         Shared shared = new Shared(
                 limits,
                 encryption,
@@ -62,10 +62,11 @@ final class HttpPort implements AutoCloseable {
                 threads,
                 new Semaphore(limits.connections),
                 new Semaphore(RequestBody.SHARED_BYTES));
-        OtherPort port = OtherPort.open(
+        CustomProtocolListener port = CustomProtocolListener.open(
                 LISTENER,
                 address,
-                new OtherPort.Limits(limits.connections + Math.ceilDiv(limits.connections, 4), limits.requestMs),
+                new CustomProtocolListener.Limits(
+                        limits.connections + Math.ceilDiv(limits.connections, 4), limits.requestMs),
                 encryption,
                 refusals,
                 connection -> new HttpConnection(connection, shared).begin());
@@ -79,7 +80,7 @@ final class HttpPort implements AutoCloseable {
     /// Stops at once; requests under way are cut.
     @Override
     public void close() {
-        port.hangUp();
+        port.closeConnections();
         threads.shutdownNow();
         threads.close();
         port.close();

@@ -2,9 +2,9 @@ package io.chronik.server.impersonation;
 
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ForwardedRequest;
-import io.chronik.server.net.IdentifiedConnection;
-import io.chronik.server.net.Login;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.ConnectionControl;
+import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.net.RequestHandler;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestHeader;
@@ -13,28 +13,28 @@ import org.jspecify.annotations.Nullable;
 /// Stands before the internal listener: a connection whose first request is a [Impersonation]'s gets what clients get,
 /// all
 /// others what nodes get.
-public final class ImpersonationDispatcher implements Login {
-    private record Served(Login limits, RequestHandler visitors, RequestHandler nodes) {}
+public final class ImpersonationDispatcher implements ConnectionAuthenticator {
+    private record Served(ConnectionAuthenticator limits, RequestHandler visitors, RequestHandler nodes) {}
 
     private volatile @Nullable Served served;
 
     /// From now on. `visitors` stand under rights, and here under `limits`; `nodes` under neither.
-    public void serve(Login limits, RequestHandler visitors, RequestHandler nodes) {
+    public void serve(ConnectionAuthenticator limits, RequestHandler visitors, RequestHandler nodes) {
         served = new Served(limits, visitors, nodes);
     }
 
     @Override
-    public RequestHandler before(IdentifiedConnection connection, RequestHandler requests) {
+    public RequestHandler wrap(ConnectionControl connection, RequestHandler requests) {
         return new Sorting(connection, requests);
     }
 
     private final class Sorting implements RequestHandler {
-        private final IdentifiedConnection connection;
+        private final ConnectionControl connection;
         private RequestHandler handler;
         private boolean isSorted;
         private @Nullable ImpersonatedConnection ofDeputy;
 
-        Sorting(IdentifiedConnection connection, RequestHandler handler) {
+        Sorting(ConnectionControl connection, RequestHandler handler) {
             this.connection = connection;
             this.handler = handler;
         }
@@ -57,7 +57,7 @@ public final class ImpersonationDispatcher implements Login {
             Served now = served;
             if (now == null) return false;
             ofDeputy = new ImpersonatedConnection(first.connection(), deputy);
-            handler = deputy.isOfNode() ? now.nodes : now.limits.before(connection, now.visitors);
+            handler = deputy.isOfNode() ? now.nodes : now.limits.wrap(connection, now.visitors);
             return true;
         }
     }
@@ -69,7 +69,7 @@ public final class ImpersonationDispatcher implements Login {
                         .duplicate()
                         .setClientId(connection.deputy().client()),
                 asked.header().headerVersion());
-        return new ForwardedRequest(asked) {
+        return new DelegatingRequest(asked) {
             @Override
             public RequestHeader header() {
                 return header;

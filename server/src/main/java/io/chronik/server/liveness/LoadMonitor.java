@@ -6,7 +6,7 @@ import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Samples the machine's load and ticks the node's two [clocks][SilenceClock]. It runs on the lane that reads
+/// Samples the machine's load and ticks the node's two [clocks][LoadAwareClock]. It runs on the lane that reads
 /// heartbeats and Raft messages, so a stall of that lane counts as a pause of this node, not as silence of others.
 ///
 /// A node without peers never starts it.
@@ -21,8 +21,8 @@ public final class LoadMonitor {
     private final DoubleSupplier runnablePerCpu;
     private final long tickMs;
     private final Slowdown slowdown = new Slowdown();
-    private final SilenceClock withoutPauses = SilenceClock.realTime();
-    private final SilenceClock loadAware = SilenceClock.realTime();
+    private final LoadAwareClock withoutPauses = LoadAwareClock.realTime();
+    private final LoadAwareClock loadAware = LoadAwareClock.realTime();
     private final AtomicBoolean started = new AtomicBoolean();
     private boolean overloadLogged;
     private long lastOverloadedMs;
@@ -39,17 +39,17 @@ public final class LoadMonitor {
     }
 
     /// Skips the pauses of this process, and otherwise keeps real time.
-    public SilenceClock withoutPauses() {
+    public LoadAwareClock withoutPauses() {
         return withoutPauses;
     }
 
     /// Also runs slower while the machine is overloaded.
-    public SilenceClock loadAware() {
+    public LoadAwareClock loadAware() {
         return loadAware;
     }
 
     /// The clock for a timeout: one that the operator has set is never extended.
-    public SilenceClock clock(boolean setByOperator) {
+    public LoadAwareClock clock(boolean setByOperator) {
         return setByOperator ? withoutPauses : loadAware;
     }
 

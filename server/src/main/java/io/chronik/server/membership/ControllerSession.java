@@ -1,10 +1,10 @@
 package io.chronik.server.membership;
 
 import io.chronik.base.Lane;
-import io.chronik.metadata.MetadataLevels;
-import io.chronik.server.liveness.SilenceClock;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import io.chronik.server.peer.PeerConnection.Reason;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.peer.PeerNetwork.Purpose;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /// because they would wait here for what the others no longer count. Safety does not rest on that: leader epochs give
 /// it. A node that is the controller itself is never isolated.
 ///
-/// Isolation is measured on a [SilenceClock], so neither a pause of this node nor an overloaded machine causes it.
+/// Isolation is measured on a [LoadAwareClock], so neither a pause of this node nor an overloaded machine causes it.
 /// Heartbeats keep real time: the controller's machine may not be overloaded.
 public final class ControllerSession {
     /// Told on the session's lane; must not block.
@@ -67,7 +67,7 @@ public final class ControllerSession {
 
     private final SessionSettings node;
     private final Lane lane;
-    private final SilenceClock clock;
+    private final LoadAwareClock clock;
     private final PeerNetwork peers;
     private final MetadataLog log;
     private final Events events;
@@ -104,7 +104,7 @@ public final class ControllerSession {
     public ControllerSession(
             SessionSettings node,
             Lane lane,
-            SilenceClock clock,
+            LoadAwareClock clock,
             PeerNetwork peers,
             MetadataLog log,
             Events events,
@@ -215,7 +215,7 @@ public final class ControllerSession {
         if (broken && log.leader().nodeId() == nodeId) speak();
     }
 
-    private void onAnswer(long mine, long sentMs, @Nullable PeerAnswer answer, @Nullable Throwable failure) {
+    private void onAnswer(long mine, long sentMs, @Nullable PeerResponse answer, @Nullable Throwable failure) {
         if (answer != null) answer.release().run();
         if (mine != asked || stopped) return;
         waiting = false;
@@ -254,8 +254,9 @@ public final class ControllerSession {
             case UNSUPPORTED_VERSION -> {
                 stopped = true;
                 onFatal.accept(new UnsupportedVersionException("the metadata of this cluster is at another level of "
-                        + MetadataLevels.FEATURE + " than this release knows ("
-                        + MetadataLevels.OF_THIS_RELEASE.known() + "): start the release that the other nodes run"));
+                        + MetadataVersions.FEATURE + " than this release knows ("
+                        + MetadataVersions.OF_THIS_RELEASE.supported()
+                        + "): start the release that the other nodes run"));
             }
             default -> {
                 refused("the controller does not register this node yet", error);

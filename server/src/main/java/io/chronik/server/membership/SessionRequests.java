@@ -1,6 +1,6 @@
 package io.chronik.server.membership;
 
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import java.util.List;
 import java.util.Locale;
@@ -33,9 +33,9 @@ final class SessionRequests {
                 .setName("kraft.version")
                 .setMinSupportedVersion((short) 0)
                 .setMaxSupportedVersion((short) 1));
-        MetadataLevels.Known levels = MetadataLevels.OF_THIS_RELEASE.known();
+        MetadataVersions.Supported levels = MetadataVersions.OF_THIS_RELEASE.supported();
         features.add(new Feature()
-                .setName(MetadataLevels.FEATURE)
+                .setName(MetadataVersions.FEATURE)
                 .setMinSupportedVersion(levels.oldest())
                 .setMaxSupportedVersion(levels.newest()));
         return new BrokerRegistrationRequest.Builder(new BrokerRegistrationRequestData()

@@ -1,5 +1,5 @@
 /// This node as one of its cluster: how it finds the cluster
-/// ([ClusterSearch][io.chronik.server.membership.ClusterSearch]),
+/// ([ClusterDiscovery][io.chronik.server.membership.ClusterDiscovery]),
 /// and how it stands with the controller ([ControllerSession][io.chronik.server.membership.ControllerSession]).
 @NullMarked
 package io.chronik.server.membership;

@@ -45,7 +45,7 @@ public final class HeapReport implements ImageListener {
     private void report() {
         if (reporting || !isMissingIn(metadata.image())) return;
         reporting = true;
-        var _ = metadata.ask(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request())
+        var _ = metadata.submit(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request())
                 .whenComplete((_, _) -> lane.after(RETRY_MS, () -> {
                     reporting = false;
                     report();

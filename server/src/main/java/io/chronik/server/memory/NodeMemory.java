@@ -11,7 +11,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataCosts;
-import io.chronik.server.logging.LogGate;
+import io.chronik.server.logging.RateLimitedLogger;
 import io.chronik.server.quorum.ImageListener;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,7 +36,7 @@ public final class NodeMemory implements ImageListener {
     private final MemoryLimits limits;
     private final Map<MemoryKind, MemoryPool> pools = new EnumMap<>(MemoryKind.class);
     private final Map<MemoryKind, LongAdder> rejections = new EnumMap<>(MemoryKind.class);
-    private final Map<MemoryKind, LogGate> logs = new EnumMap<>(MemoryKind.class);
+    private final Map<MemoryKind, RateLimitedLogger> logs = new EnumMap<>(MemoryKind.class);
     private volatile ClusterImage image = ClusterImage.EMPTY;
     /// What the kinds of metadata take in `image`; computed when first asked for.
     private volatile Map<MemoryKind, Long> metadataBytes = new ConcurrentHashMap<>();
@@ -49,7 +49,7 @@ public final class NodeMemory implements ImageListener {
         this.limits = new MemoryLimits(nodeId, heapBytes, properties, this::onRejected);
         for (MemoryKind kind : MemoryKind.values()) {
             rejections.put(kind, new LongAdder());
-            logs.put(kind, new LogGate(LOG, Level.WARN));
+            logs.put(kind, new RateLimitedLogger(LOG, Level.WARN));
             if (!MetadataCosts.KINDS.contains(kind))
                 pools.put(kind, new MemoryPool(limits.of(kind, image), limits.onRejected()));
         }

@@ -6,7 +6,7 @@ import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.MetricsSource.State;
-import io.chronik.server.net.NetListener;
+import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.partitions.LeadershipListener;
 import io.chronik.server.quorum.transport.MeteredTransport;
 import io.chronik.server.quorum.transport.RaftTransport;
@@ -80,8 +80,8 @@ public final class NodeMetrics {
         memory = limited::uses;
     }
 
-    /// For [io.chronik.server.net.listener.Network].
-    public NetListener network() {
+    /// For [io.chronik.server.net.listener.SocketServer].
+    public NetworkMeter network() {
         return requests;
     }
 

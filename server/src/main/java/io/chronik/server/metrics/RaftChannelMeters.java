@@ -24,13 +24,13 @@ final class RaftChannelMeters implements MeteredTransport.Meter {
     }
 
     @Override
-    public void onAsked(ApiMessage request) {
+    public void onRequest(ApiMessage request) {
         requests.increment();
         bytesOut.add(sizeBytes(request));
     }
 
     @Override
-    public void onAnswered(ApiMessage answer) {
+    public void onResponse(ApiMessage answer) {
         answers.increment();
         bytesIn.add(sizeBytes(answer));
     }

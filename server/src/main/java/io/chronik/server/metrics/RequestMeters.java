@@ -1,13 +1,13 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.net.NetListener;
+import io.chronik.server.net.NetworkMeter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// How long requests take, by their name, and how many connections there are, by listener.
-final class RequestMeters implements NetListener {
+final class RequestMeters implements NetworkMeter {
     private static final double NS_PER_MS = 1e6;
     private static final String PREFIX = "kafka_network_requestmetrics_";
 
@@ -32,7 +32,7 @@ final class RequestMeters implements NetListener {
     private final Map<String, LongAdder> refused = new ConcurrentHashMap<>();
 
     @Override
-    public void onAnswered(ApiKeys api, int requestBytes, long replyBytes, long localNs, long remoteNs, long sendNs) {
+    public void onResponse(ApiKeys api, int requestBytes, long replyBytes, long localNs, long remoteNs, long sendNs) {
         Times times = byApi.get(api);
         if (times == null) times = byApi.computeIfAbsent(api, _ -> new Times());
         times.total.observe(localNs + remoteNs + sendNs);
@@ -49,7 +49,7 @@ final class RequestMeters implements NetListener {
     }
 
     @Override
-    public void onTlsRefused(String listener) {
+    public void onTlsRejected(String listener) {
         refused.computeIfAbsent(listener, _ -> new LongAdder()).increment();
     }
 

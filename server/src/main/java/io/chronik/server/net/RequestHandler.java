@@ -14,12 +14,12 @@ public interface RequestHandler {
     }
 
     /// False: only what belongs to a login is taken now.
-    default boolean isOpen() {
+    default boolean isAuthenticated() {
         return true;
     }
 
     /// Why [#serves] said no the last time, for the log.
-    default String refusal() {
+    default String rejectionReason() {
         return "request of an unsupported kind or version";
     }
 }

@@ -1,8 +1,8 @@
 package io.chronik.server.peer;
 
 import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.SilenceClock;
-import io.chronik.server.net.tls.OutgoingTls;
+import io.chronik.server.liveness.LoadAwareClock;
+import io.chronik.server.net.tls.OutboundTls;
 import io.chronik.server.net.transport.Dialer;
 import io.chronik.server.net.transport.EventLoops;
 import java.util.EnumSet;
@@ -35,8 +35,8 @@ public final class NettyPeerNetwork implements PeerNetwork {
     private final PeerAddresses addresses;
     private final Supplier<Optional<String>> clusterId;
     private final ConcurrentHashMap<Key, PeerLink> links = new ConcurrentHashMap<>();
-    private final OutgoingTls tls;
-    private final SilenceClock clock;
+    private final OutboundTls tls;
+    private final LoadAwareClock clock;
     private volatile boolean closed;
     /// Started with the first request to the controller. Guarded by this.
     private @Nullable EventLoops controllerLoop;
@@ -51,8 +51,8 @@ public final class NettyPeerNetwork implements PeerNetwork {
             Executor resolver,
             PeerAddresses addresses,
             Supplier<Optional<String>> clusterId,
-            OutgoingTls tls,
-            SilenceClock clock) {
+            OutboundTls tls,
+            LoadAwareClock clock) {
         this.tls = tls;
         this.clock = clock;
         this.self = self;

@@ -11,7 +11,7 @@ public interface PeerConnection {
     /// Fails with a Kafka exception: `DisconnectException`, `UnsupportedVersionException`, or `TimeoutException`;
     /// after that the connection is replaced, because a late answer would be taken for the next one. What has
     /// failed may still have been done by the peer.
-    CompletionStage<PeerAnswer> send(AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs);
+    CompletionStage<PeerResponse> send(AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs);
 
     /// Told once for each connection that ends or could not be made, before its requests fail; on its event loop.
     /// Must not block.
@@ -29,5 +29,5 @@ public interface PeerConnection {
     }
 
     /// `body`'s records are slices of the received frame: call `release` exactly once, when they have been read.
-    record PeerAnswer(AbstractResponse body, Runnable release) {}
+    record PeerResponse(AbstractResponse body, Runnable release) {}
 }

@@ -4,7 +4,7 @@ import io.chronik.base.Lane;
 import io.chronik.log.SystemError;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.net.transport.Dialer;
-import io.chronik.server.net.transport.Wire;
+import io.chronik.server.net.transport.OutboundConnection;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -68,7 +68,7 @@ final class PeerLink implements PeerConnection {
     /// Has been replaced, and asks for nothing.
     private @Nullable Session retired;
     /// Has timed out; see [Timeouts#keepsConnection].
-    private @Nullable Wire abandoned;
+    private @Nullable OutboundConnection abandoned;
     private int lastCorrelationId;
     private long backoffMs;
     private long retryAtMs = Long.MIN_VALUE;
@@ -83,7 +83,8 @@ final class PeerLink implements PeerConnection {
     }
 
     @Override
-    public CompletionStage<PeerAnswer> send(AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs) {
+    public CompletionStage<PeerResponse> send(
+            AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs) {
         PeerRequest added = new PeerRequest(request);
         dialer.execute(() -> add(added, timeoutMs));
         return added.answer;
@@ -181,9 +182,9 @@ final class PeerLink implements PeerConnection {
     }
 
     /// One TCP connection, from before it is opened until it has ended.
-    private final class Session implements Wire.Events {
+    private final class Session implements OutboundConnection.Events {
         private final ArrayDeque<PeerRequest> inFlight = new ArrayDeque<>(MAX_IN_FLIGHT);
-        private @Nullable Wire wire;
+        private @Nullable OutboundConnection wire;
         /// Null until the peer has told them.
         private @Nullable PeerVersions versions;
         private @Nullable RequestHeader greeting;

@@ -1,7 +1,7 @@
 package io.chronik.server.peer;
 
 import io.chronik.base.Lane;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// A request until it is answered; on its connection's lane, but for `answer`.
 final class PeerRequest {
     final AbstractRequest.Builder<? extends AbstractRequest> builder;
-    final CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
+    final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
     /// Set when it is sent.
     @Nullable
     RequestHeader header;
@@ -28,7 +28,7 @@ final class PeerRequest {
 
     void succeed(AbstractResponse body, Runnable release) {
         stopTimer();
-        if (!answer.complete(new PeerAnswer(body, release))) release.run();
+        if (!answer.complete(new PeerResponse(body, release))) release.run();
     }
 
     void fail(Exception failure) {

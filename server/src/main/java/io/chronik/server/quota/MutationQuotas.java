@@ -3,7 +3,7 @@ package io.chronik.server.quota;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
-import io.chronik.metadata.controller.topics.PartitionQuota;
+import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.server.quota.QuotaTable.Quota;
@@ -45,7 +45,7 @@ public final class MutationQuotas {
         return new RequestQuota(table.find(QuotaKind.MUTATION, user, client), strict);
     }
 
-    public final class RequestQuota implements PartitionQuota {
+    public final class RequestQuota implements PartitionMutationQuota {
         private final @Nullable Quota quota;
         private final boolean strict;
         private int waitMs;

@@ -5,7 +5,7 @@ import io.chronik.replication.FetchPoint;
 import io.chronik.replication.Fetched;
 import io.chronik.replication.Partition;
 import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.FetchRequestData.ReplicaState;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -140,7 +140,7 @@ final class ReplicaFetcher {
                 .whenComplete((answer, failure) -> lane.execute(() -> onAnswer(sentIn, answer, failure)));
     }
 
-    private void onAnswer(int sentIn, @Nullable PeerAnswer answer, @Nullable Throwable failure) {
+    private void onAnswer(int sentIn, @Nullable PeerResponse answer, @Nullable Throwable failure) {
         if (answer == null) {
             if (sentIn == session) restart(String.valueOf(failure));
             return;

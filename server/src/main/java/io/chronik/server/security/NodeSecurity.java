@@ -1,9 +1,9 @@
 package io.chronik.server.security;
 
-import io.chronik.server.api.Guard;
+import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.config.Listener;
 import io.chronik.server.fetch.ReadAuthorizer;
-import io.chronik.server.net.Login;
+import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.listener.ListenerSecurity;
 import org.apache.kafka.server.authorizer.Authorizer;
 
@@ -11,7 +11,7 @@ import org.apache.kafka.server.authorizer.Authorizer;
 /// implementation. There is no permissive default: a node without this service does not start. Thread-safe.
 public interface NodeSecurity {
     /// Authorizes and audits each client request before its handler runs.
-    Guard requestAuthorizer();
+    RequestInterceptor requestAuthorizer();
 
     /// Authorizes the topics of a fetch session, which the request itself need not name.
     ReadAuthorizer readAuthorizer();
@@ -27,5 +27,5 @@ public interface NodeSecurity {
     ListenerSecurity forListener(Listener listener);
 
     /// Applies client quotas to a connection on which a node impersonates a client.
-    Login impersonationQuotas();
+    ConnectionAuthenticator impersonationQuotas();
 }

@@ -41,7 +41,7 @@ final class Sentinel {
     private final SocketCalls calls;
     private final ClientSockets clients;
     private final long pauseMs;
-    private final Silence silence;
+    private final StallDetector silence;
     private final InputStream in = new FileInputStream(FileDescriptor.in);
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
 
@@ -56,7 +56,7 @@ final class Sentinel {
         this.calls = calls;
         this.clients = clients;
         this.pauseMs = Math.max(1, limitMs / 5);
-        this.silence = new Silence(limitMs, 2 * pauseMs, nowMs());
+        this.silence = new StallDetector(limitMs, 2 * pauseMs, nowMs());
     }
 
     /// The node's process id, the limit in milliseconds, and the ports of its clients, separated by commas.

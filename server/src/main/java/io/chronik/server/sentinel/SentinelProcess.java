@@ -28,7 +28,7 @@ public final class SentinelProcess implements AutoCloseable {
     private final IntSupplier factor;
     private final List<Integer> ports;
     private final SentinelMeter meter;
-    private final Restarts restarts = new Restarts();
+    private final RestartBackoff restarts = new RestartBackoff();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CountDownLatch listening = new CountDownLatch(1);
     /// Counted down when a sentinel watches, and when none is going to.
@@ -109,7 +109,7 @@ public final class SentinelProcess implements AutoCloseable {
         try {
             started = SentinelLaunch.start(ProcessHandle.current().pid(), limitMs, ports);
             if (!take(started)) return new End(false, said);
-            TraceRight.give(started.pid());
+            PtracePermission.give(started.pid());
             OutputStream answers = started.getOutputStream();
             BufferedReader lines = started.inputReader(StandardCharsets.UTF_8);
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {

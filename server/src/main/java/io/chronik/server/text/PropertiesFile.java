@@ -35,7 +35,7 @@ public record PropertiesFile(List<Entry> entries, List<String> problems) {
         String[] lines = LINE_END.split(END_OF_TEXT.matcher(text).replaceFirst(""), -1);
         for (int next = 0; next < lines.length; ) {
             String place = file + ", line " + (next + 1);
-            StringBuilder entry = new StringBuilder(Blanks.strip(lines[next++]));
+            StringBuilder entry = new StringBuilder(InvisibleCharacters.strip(lines[next++]));
             if (entry.isEmpty() || entry.charAt(0) == '#' || entry.charAt(0) == '!') continue;
             while (goesOn(lines[next - 1]) && next < lines.length)
                 entry.append('\n').append(lines[next++]);
@@ -60,7 +60,10 @@ public record PropertiesFile(List<Entry> entries, List<String> problems) {
             return;
         }
         for (String written : properties.stringPropertyNames()) {
-            Entry entry = new Entry(Blanks.strip(written), Blanks.strip(properties.getProperty(written)), place);
+            Entry entry = new Entry(
+                    InvisibleCharacters.strip(written),
+                    InvisibleCharacters.strip(properties.getProperty(written)),
+                    place);
             String both = entry.name() + entry.value();
             int control =
                     both.chars().filter(PropertiesFile::isControl).findFirst().orElse(-1);

@@ -3,7 +3,7 @@ package io.chronik.server.tls;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.tls.HandshakeFailure;
-import io.chronik.server.net.tls.OutgoingTls;
+import io.chronik.server.net.tls.OutboundTls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /// Mutual TLS between nodes, for incoming and outgoing connections. If this node's certificate has a [NodeUri],
 /// peers must have one of the same cluster. Otherwise, every certificate from a trusted CA is accepted as a node's.
-public final class InterNodeTls implements Encryption, OutgoingTls {
+public final class InterNodeTls implements Encryption, OutboundTls {
     private static final Logger LOG = LoggerFactory.getLogger(InterNodeTls.class);
 
     private record State(

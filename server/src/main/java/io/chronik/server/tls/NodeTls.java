@@ -6,7 +6,7 @@ import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.lane.Strands;
+import io.chronik.server.lane.Lanes;
 import io.chronik.server.net.tls.Encryption;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ public record NodeTls(InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, Ma
     /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
     /// listener with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's
     /// settings. Blocks on the disk.
-    public static NodeTls open(NodeConfig config, Strands strands, CertificateMeter meter) throws InvalidKeysException {
+    public static NodeTls open(NodeConfig config, Lanes strands, CertificateMeter meter) throws InvalidKeysException {
         KeyFileWatcher watch = new KeyFileWatcher(strands.lane("keys"), strands.workers(), meter);
         Listener internal = config.listeners().internal();
         InterNodeTls nodes = new InterNodeTls(config.settings(), internal.name());

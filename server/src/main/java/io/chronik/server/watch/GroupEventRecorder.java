@@ -6,7 +6,7 @@ import io.chronik.admin.ChronikTaggedField;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.ResetMark;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ForwardedRequest;
+import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.watch.GroupTimeline.Member;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ import org.apache.kafka.common.requests.LeaveGroupRequest;
 
 /// Sees a request about a group and its answer, and writes into the journal what has come of it. It stands behind the
 /// rights, and changes nothing.
-final class GroupEventRecorder extends ForwardedRequest {
+final class GroupEventRecorder extends DelegatingRequest {
     static final Set<ApiKeys> APIS = Set.of(
             ApiKeys.JOIN_GROUP,
             ApiKeys.HEARTBEAT,

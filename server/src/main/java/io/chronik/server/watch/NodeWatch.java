@@ -12,7 +12,7 @@ import io.chronik.server.metrics.MetricsSource;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.metrics.Traffic;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.ForwardedRequest;
+import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.peer.PeerAddresses;
 import java.util.List;
@@ -73,7 +73,7 @@ public final class NodeWatch implements AutoCloseable {
     }
 
     private ClientRequest withVitals(ClientRequest asked) {
-        return new ForwardedRequest(asked) {
+        return new DelegatingRequest(asked) {
             @Override
             public void reply(AbstractResponse response) {
                 if (ChronikTaggedField.isRequestedIn(body().data()))

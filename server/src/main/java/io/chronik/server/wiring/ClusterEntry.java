@@ -6,20 +6,20 @@ import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.server.config.ClusterConfig;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.lane.Strands;
-import io.chronik.server.membership.ClusterSearch;
-import io.chronik.server.membership.PeerQuestion;
+import io.chronik.server.lane.Lanes;
+import io.chronik.server.membership.ClusterDiscovery;
+import io.chronik.server.membership.PeerClusterQuery;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressAnnouncer;
 import io.chronik.server.quorum.address.AddressBook;
+import io.chronik.server.quorum.address.AddressChange;
 import io.chronik.server.quorum.address.NodeAddress;
 import io.chronik.server.quorum.address.NodeIdentityProbe;
-import io.chronik.server.quorum.address.Relocation;
-import io.chronik.server.quorum.directory.DiskAge;
 import io.chronik.server.quorum.directory.MetadataDirectory;
-import io.chronik.server.quorum.directory.PeerQuorumQuestion;
+import io.chronik.server.quorum.directory.PeerQuorumQuery;
 import io.chronik.server.quorum.directory.RecoveredLog;
+import io.chronik.server.quorum.directory.StaleDiskCheck;
 import io.chronik.server.quorum.transport.PeerRaftChannel;
 import io.chronik.server.quorum.transport.RaftPeers;
 import io.chronik.server.startup.Readiness;
@@ -41,16 +41,16 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
     public MetadataQuorum enter(Consumer<Throwable> onFatal) {
         MetadataDirectory directory = ground.directory();
         NodePeers peers = ground.peers();
-        Strands strands = ground.strands();
+        Lanes strands = ground.strands();
         RaftSettings raft = raftSettings();
         Optional<NodeIdentity> known = directory.identity(config().nodeId());
         NodeIdentity found = known.orElseGet(() -> newIdentity(directory, raft));
         readiness.waitsFor("recovering the metadata");
-        Relocation relocation = relocation(found, known.isEmpty(), raft);
+        AddressChange relocation = relocation(found, known.isEmpty(), raft);
         NodeIdentity identity = known.isEmpty()
                 ? found
-                : DiskAge.check(
-                        found, directory, raft, relocation.addresses(), new PeerQuorumQuestion(peers.network()));
+                : StaleDiskCheck.check(
+                        found, directory, raft, relocation.addresses(), new PeerQuorumQuery(peers.network()));
         peers.join(identity.clusterId(), _ -> Optional.empty());
         Lane timers = strands.lane("raft timers", peers.clock());
         MetadataQuorum quorum = MetadataQuorum.start(
@@ -75,13 +75,13 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
         return quorum;
     }
 
-    private Relocation relocation(NodeIdentity identity, boolean isNew, RaftSettings raft) {
+    private AddressChange relocation(NodeIdentity identity, boolean isNew, RaftSettings raft) {
         MetadataDirectory directory = ground.directory();
-        Map<Integer, HostPort> listed = new TreeMap<>(config().cluster().founders());
+        Map<Integer, HostPort> listed = new TreeMap<>(config().cluster().initialVoters());
         listed.remove(identity.nodeId());
-        Relocation relocation = Relocation.of(
+        AddressChange relocation = AddressChange.of(
                 new NodeAddress(identity.nodeId(), ground.internalAddress()),
-                new AddressBook.Given(listed, config().cluster().members()),
+                new AddressBook.Configured(listed, config().cluster().members()),
                 directory.addresses(),
                 () -> isNew ? Set.of() : RecoveredLog.addresses(directory, raft),
                 new NodeIdentityProbe(ground.peers().network(), identity),
@@ -91,7 +91,7 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
     }
 
     private void announce(MetadataQuorum quorum, String listener) {
-        Strands strands = ground.strands();
+        Lanes strands = ground.strands();
         new AddressAnnouncer(
                         new AddressAnnouncer.Member(quorum.identity(), listener, quorum.log(), quorum.image()::current),
                         quorum.addresses(),
@@ -108,17 +108,17 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
 
     private NodeIdentity newIdentity(MetadataDirectory directory, RaftSettings raft) {
         ClusterConfig cluster = config().cluster();
-        if (cluster.foundsAlone()) {
+        if (cluster.bootstrapsAlone()) {
             String id = config().expectedClusterId()
                     .orElseGet(() -> Uuid.randomUuid().toString());
-            return directory.found(config().nodeId(), id, raft, List.of());
+            return directory.bootstrap(config().nodeId(), id, raft, List.of());
         }
-        var search = new ClusterSearch(
-                ClusterSearch.rule(config().nodeId(), directory.directoryId(), cluster),
-                new PeerQuestion(ground.peers().network()),
+        var search = new ClusterDiscovery(
+                ClusterDiscovery.policy(config().nodeId(), directory.directoryId(), cluster),
+                new PeerClusterQuery(ground.peers().network()),
                 ground.strands().lane("search for the cluster"));
         readiness.dependsOn(() -> Optional.of(waiting(search.missing())));
-        return ClusterSearch.settle(
+        return ClusterDiscovery.settle(
                 search.start().join(), config().nodeId(), config().expectedClusterId(), directory, raft);
     }
 
@@ -130,7 +130,7 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
     private RaftSettings raftSettings() {
         ClusterConfig.Quorum quorum = config().cluster().quorum();
         List<InetSocketAddress> others = new ArrayList<>();
-        config().cluster().founders().forEach((id, address) -> {
+        config().cluster().initialVoters().forEach((id, address) -> {
             if (id != config().nodeId()) others.add(unresolved(address));
         });
         for (HostPort member : config().cluster().members()) others.add(unresolved(member));
@@ -146,7 +146,7 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
                 config().listeners().internal().name(),
                 unresolved(ground.internalAddress()),
                 others,
-                config().cluster().founders().containsKey(config().nodeId()),
+                config().cluster().initialVoters().containsKey(config().nodeId()),
                 times,
                 RaftSettings.Sizes.DEFAULT.withFetch(quorum.fetchMaxBytes(), quorum.fetchSnapshotMaxBytes()));
     }

@@ -1,8 +1,8 @@
 package io.chronik.server.wiring;
 
 import io.chronik.server.config.NodeSettings;
+import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.liveness.LoadMonitor;
-import io.chronik.server.liveness.SilenceClock;
 import java.util.stream.Stream;
 
 /// The clock of each timeout that detects a failure. Defaults are extended on an overloaded machine; a group of
@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// @param sessions fencing by the controller, a node's own isolation, and the sentinel
 /// @param quorum fetches, elections and requests of the metadata quorum
 /// @param replicas how long a follower may lag. Never extended, because `acks=all` waits for a follower meanwhile
-public record FailureClocks(SilenceClock sessions, SilenceClock quorum, SilenceClock replicas) {
+public record FailureClocks(LoadAwareClock sessions, LoadAwareClock quorum, LoadAwareClock replicas) {
     static FailureClocks of(NodeSettings settings, LoadMonitor load) {
         return new FailureClocks(
                 load.clock(isAnySet(settings, "broker.session.timeout.ms", "chronik.node.disconnect.grace.ms")),

@@ -5,16 +5,16 @@ import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
-import io.chronik.server.api.LongRequests;
+import io.chronik.server.api.RequestInterceptor;
+import io.chronik.server.api.SlowRequestOffloader;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.cluster.DescribeClusterHandler;
-import io.chronik.server.api.internal.NodeHandlers;
+import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.api.internal.RaftHandler;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.ControllerRequests;
-import io.chronik.server.lane.Strands;
+import io.chronik.server.lane.Lanes;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.replica.ReplicaFetchHandler;
@@ -33,20 +33,20 @@ public record InternalListenerApis(
         MetadataQuorum quorum,
         PartitionRegistry registry,
         AdvertisedAddress addresses,
-        Strands strands,
+        Lanes strands,
         ReplicationThrottle throttle,
         Map<ApiKeys, ApiHandler> ofTransactions) {
     public Apis build() {
         var controller = quorum.controller();
         RaftHandler raft = new RaftHandler(quorum.log());
-        Apis.Builder apis = new Apis.Builder(Guard.OPEN).forNodes();
+        Apis.Builder apis = new Apis.Builder(RequestInterceptor.OPEN).forNodes();
         RaftHandler.APIS.forEach(api -> apis.add(api, raft));
-        new NodeHandlers(controller).handlers().forEach(apis::add);
+        new InternalControllerHandlers(controller).handlers().forEach(apis::add);
         ofTransactions.forEach(apis::add);
         apis.add(ApiKeys.FETCH, fetch(raft));
         apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(controller, addresses));
         new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS).forEach((api, handler) -> {
-            if (!RaftHandler.APIS.contains(api)) apis.add(api, LongRequests.offLoop(handler));
+            if (!RaftHandler.APIS.contains(api)) apis.add(api, SlowRequestOffloader.offLoop(handler));
         });
         var identity = quorum.identity();
         return apis.build(new ApiVersionsHandler.Identity(

@@ -7,15 +7,15 @@ import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
-import io.chronik.server.api.LongRequests;
+import io.chronik.server.api.RequestInterceptor;
+import io.chronik.server.api.SlowRequestOffloader;
+import io.chronik.server.api.cluster.AutoTopicCreator;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.cluster.DescribeClusterHandler;
 import io.chronik.server.api.cluster.DescribeTopicPartitionsHandler;
 import io.chronik.server.api.cluster.MetadataHandler;
-import io.chronik.server.api.cluster.TopicCreation;
 import io.chronik.server.api.configs.ConfigApis;
-import io.chronik.server.api.configs.OwnSettings;
+import io.chronik.server.api.configs.GeneratedSettings;
 import io.chronik.server.api.records.DeleteRecordsHandler;
 import io.chronik.server.api.records.DescribeLogDirsHandler;
 import io.chronik.server.api.records.DescribeProducersHandler;
@@ -30,7 +30,7 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
-import io.chronik.server.lane.Strands;
+import io.chronik.server.lane.Lanes;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.quorum.NodeIdentity;
@@ -62,11 +62,11 @@ public record NodeApis(
 
     /// For nodes that ask as clients do: no rule counts, and what they read is no traffic of consumers.
     public Apis ofNodes() {
-        return build(Guard.OPEN, ReadAuthorizer.ALL, FetchMeter.NONE);
+        return build(RequestInterceptor.OPEN, ReadAuthorizer.ALL, FetchMeter.NONE);
     }
 
-    private Apis build(Guard guard, ReadAuthorizer rights, FetchMeter fetched) {
-        Apis.Builder apis = new Apis.Builder(new LongRequests(guard, metadata::image));
+    private Apis build(RequestInterceptor guard, ReadAuthorizer rights, FetchMeter fetched) {
+        Apis.Builder apis = new Apis.Builder(new SlowRequestOffloader(guard, metadata::image));
         addRecords(apis, rights, fetched);
         addDescriptions(apis);
         coordinators.handlers().forEach((api, handler) -> apis.add(api, watch.seeing(api, handler)));
@@ -82,7 +82,7 @@ public record NodeApis(
                 feature -> FeatureUpdates.level(metadata.image(), feature)));
     }
 
-    private OwnSettings ownSettings() {
+    private GeneratedSettings ownSettings() {
         NodeCertificateRequest request = new NodeCertificateRequest(
                 config().storage().directory(),
                 identity.clusterId(),
@@ -111,7 +111,7 @@ public record NodeApis(
     private void addRecords(Apis.Builder apis, ReadAuthorizer rights, FetchMeter fetched) {
         PartitionLookup lookup = new PartitionLookup(metadata, replicas.registry());
         NodeMetrics metrics = ground.metrics();
-        Strands strands = ground.strands();
+        Lanes strands = ground.strands();
         LeaderHints leaders = new LeaderHints(metadata::image, addresses);
         apis.add(ApiKeys.PRODUCE, new ProduceHandler(lookup, leaders, coordinators.gate(), metrics.produced()));
         apis.add(
@@ -136,7 +136,8 @@ public record NodeApis(
     }
 
     private void addDescriptions(Apis.Builder apis) {
-        TopicCreation creation = new TopicCreation(metadata, config().topics().autoCreate());
+        AutoTopicCreator creation =
+                new AutoTopicCreator(metadata, config().topics().autoCreate());
         apis.add(ApiKeys.METADATA, new MetadataHandler(metadata, addresses, creation));
         apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(metadata, addresses));
         apis.add(

@@ -10,7 +10,7 @@ import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.records.PartitionLookup;
-import io.chronik.server.api.records.TransactionGate;
+import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.coordinator.ReplicaCoordinatorLog;
@@ -46,7 +46,7 @@ import org.apache.kafka.server.authorizer.Authorizer;
 /// The coordinators of a node, which need each other: groups ask that of transactions whether offsets are part of
 /// one, and are told by it how that has ended.
 public final class NodeCoordinators implements AutoCloseable {
-    private final TransactionGate gate = new TransactionGate(this::ask);
+    private final TransactionVerifier gate = new TransactionVerifier(this::ask);
     private final Groups groups;
     private final Transactions transactions;
     private final TransactionApis transactionApis;
@@ -153,12 +153,12 @@ public final class NodeCoordinators implements AutoCloseable {
 
     /// Nobody asks before this is built.
     private CompletableFuture<Map<TopicPartition, Errors>> ask(
-            TransactionGate.Writer writer, Set<TopicPartition> partitions, boolean adds) {
+            TransactionVerifier.Writer writer, Set<TopicPartition> partitions, boolean adds) {
         return questions.ask(writer, partitions, adds);
     }
 
     /// By which records of transactions get into partitions.
-    public TransactionGate gate() {
+    public TransactionVerifier gate() {
         return gate;
     }
 

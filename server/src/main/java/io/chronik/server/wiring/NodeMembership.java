@@ -4,7 +4,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
-import io.chronik.server.net.listener.Network;
+import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.partitions.LossReport;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class NodeMembership implements AutoCloseable, ControllerSession.Ev
     private final CompletableFuture<Long> registered = new CompletableFuture<>();
     private volatile @Nullable ControllerSession session;
     private volatile boolean serving;
-    private @Nullable Network clients;
+    private @Nullable SocketServer clients;
 
     public NodeMembership(NodeResources ground, MetadataQuorum quorum, Consumer<Throwable> onFatal) {
         this.ground = ground;
@@ -92,7 +92,7 @@ public final class NodeMembership implements AutoCloseable, ControllerSession.Ev
     }
 
     /// Clients come through `network` from now on.
-    public synchronized void admitThrough(Network network) {
+    public synchronized void admitThrough(SocketServer network) {
         clients = network;
         network.admit(serving);
     }

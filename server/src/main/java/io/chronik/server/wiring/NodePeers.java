@@ -4,7 +4,7 @@ import io.chronik.base.Lane;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
+import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.api.internal.InternalApis;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
@@ -12,11 +12,11 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.impersonation.ImpersonationDispatcher;
 import io.chronik.server.liveness.LoadMonitor;
 import io.chronik.server.liveness.RunQueue;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.listener.KafkaListener;
 import io.chronik.server.net.listener.ListenerSecurity;
-import io.chronik.server.net.listener.Network;
+import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.peer.NettyPeerNetwork;
@@ -41,7 +41,7 @@ public final class NodePeers implements AutoCloseable {
     private static final long PATIENCE_MS = 10_000;
 
     private final EventLoops loops;
-    private final Network network;
+    private final SocketServer network;
     private final KafkaListener listener;
     private final InternalApis apis;
     private final NettyPeerNetwork peers;
@@ -59,7 +59,7 @@ public final class NodePeers implements AutoCloseable {
             NodeConfig config,
             EventLoops dataLoops,
             Executor workers,
-            NetListener metrics,
+            NetworkMeter metrics,
             InterNodeTls tls,
             ApiHandler looking)
             throws BindFailure {
@@ -78,11 +78,11 @@ public final class NodePeers implements AutoCloseable {
                 () -> clusterId,
                 tls,
                 load.loadAware());
-        apis = new InternalApis(new Apis.Builder(Guard.OPEN)
+        apis = new InternalApis(new Apis.Builder(RequestInterceptor.OPEN)
                 .forNodes()
                 .add(ApiKeys.DESCRIBE_CLUSTER, looking)
                 .buildStarting(new ApiVersionsHandler.Identity("", config.nodeId(), () -> 0)));
-        network = new Network(loops, settings(config), metrics);
+        network = new SocketServer(loops, settings(config), metrics);
         Listener internal = config.listeners().internal();
         InetSocketAddress bind =
                 ListenerAddresses.toBind(internal.bind(), internal.bind().port());
@@ -96,8 +96,8 @@ public final class NodePeers implements AutoCloseable {
     }
 
     /// A connection between nodes idles as long as it likes.
-    private static NetSettings settings(NodeConfig config) {
-        NetSettings defaults = NetSettings.defaults();
+    private static NetworkSettings settings(NodeConfig config) {
+        NetworkSettings defaults = NetworkSettings.defaults();
         return defaults.withMaxRequestBytes(config.network().maxRequestBytes())
                 .withTimes(Long.MAX_VALUE, defaults.frameMs());
     }
@@ -143,7 +143,7 @@ public final class NodePeers implements AutoCloseable {
     /// that is closed by the other side looks like the end of its process; what is still plain then ends.
     public void encrypt() {
         peers.renew();
-        clock().after(PATIENCE_MS, network::endPlain);
+        clock().after(PATIENCE_MS, network::closePlaintextConnections);
     }
 
     /// From now on the internal listener takes `all`.

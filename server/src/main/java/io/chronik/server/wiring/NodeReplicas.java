@@ -3,7 +3,7 @@ package io.chronik.server.wiring;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.feature.Lifecycle;
-import io.chronik.server.lane.Strands;
+import io.chronik.server.lane.Lanes;
 import io.chronik.server.partitions.LateTransactions;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.partitions.PartitionUpkeep;
@@ -67,7 +67,7 @@ public record NodeReplicas(
     /// From now on they are looked after.
     public void tend(NodeResources ground) {
         NodeConfig config = ground.config();
-        Strands strands = ground.strands();
+        Lanes strands = ground.strands();
         PartitionUpkeep upkeep = registry.upkeep();
         strands.every(config.storage().retentionCheckMs(), upkeep::deleteOldSegments);
         strands.every(HIGH_WATERMARKS_MS, upkeep::writeHighWatermarks);

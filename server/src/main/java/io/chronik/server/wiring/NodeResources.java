@@ -10,8 +10,8 @@ import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Lifecycle;
-import io.chronik.server.lane.Strands;
-import io.chronik.server.membership.ClusterSearch;
+import io.chronik.server.lane.Lanes;
+import io.chronik.server.membership.ClusterDiscovery;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.transport.EventLoops;
@@ -30,7 +30,7 @@ public record NodeResources(
         NodeConfig config,
         NodeMetrics metrics,
         NodeMemory memory,
-        Strands strands,
+        Lanes strands,
         MetadataDirectory directory,
         LogStore store,
         WallClock clock,
@@ -41,7 +41,7 @@ public record NodeResources(
 
     /// Blocks on the disk: after an unclean stop for the recovery.
     public static NodeResources open(
-            NodeConfig config, NodeMetrics metrics, Strands strands, NodeTls tls, Lifecycle parts, FatalFailure fatal)
+            NodeConfig config, NodeMetrics metrics, Lanes strands, NodeTls tls, Lifecycle parts, FatalFailure fatal)
             throws Exception {
         CompletableFuture<Void> codecs =
                 CompletableFuture.runAsync(() -> StartChecks.codecs(config), strands.workers());
@@ -56,13 +56,15 @@ public record NodeResources(
                         .withProducerIdExpirationMs(config.storage().producerIdExpirationMs())
                         .withTails(config.storage().directWrites()),
                 new SyncListener(metrics, fatal)));
-        if (!config.cluster().foundsAlone()) directory.directoryId();
+        if (!config.cluster().bootstrapsAlone()) directory.directoryId();
         EventLoops loops = parts.onStop(EventLoops.start(Runtime.getRuntime().availableProcessors()));
         CompletableFuture<HostPort> ownAddress = new CompletableFuture<>();
         ApiHandler looking = request -> {
-            var _ = ownAddress.thenAccept(own -> request.reply(new DescribeClusterResponse(ClusterSearch.withCandidacy(
-                    ClusterSearch.answer(directory.clusterId(), config.nodeId(), directory.directoryId(), own),
-                    config.cluster().dynamicQuorum()))));
+            var _ = ownAddress.thenAccept(own ->
+                    request.reply(new DescribeClusterResponse(ClusterDiscovery.withCandidacy(
+                            ClusterDiscovery.response(
+                                    directory.clusterId(), config.nodeId(), directory.directoryId(), own),
+                            config.cluster().dynamicQuorum()))));
         };
         NodePeers peers =
                 parts.onStop(new NodePeers(config, loops, strands.workers(), metrics.network(), tls.nodes(), looking));

@@ -27,7 +27,7 @@ public final class OwnHost {
     /// The address on the way to one of the cluster's other nodes, else on the way to anywhere, else loopback.
     public static String of(ClusterConfig cluster, int nodeId) {
         List<HostPort> ways = new ArrayList<>(cluster.members());
-        cluster.founders().forEach((id, address) -> {
+        cluster.initialVoters().forEach((id, address) -> {
             if (id != nodeId) ways.add(address);
         });
         ways.add(ANYWHERE);

@@ -59,7 +59,7 @@ public final class ProducerIdBlock implements ProducerIds {
     private CompletableFuture<AllocateProducerIdsResponseData> allocate() {
         try {
             long epoch = metadata.image().node(nodeId).map(NodeImage::epoch).orElse(-1L);
-            return metadata.ask(
+            return metadata.submit(
                     ControllerRequests.ALLOCATE_PRODUCER_IDS,
                     new AllocateProducerIdsRequestData().setBrokerId(nodeId).setBrokerEpoch(epoch));
         } catch (RuntimeException failure) {

@@ -3,7 +3,7 @@ package io.chronik.transactions.api;
 import io.chronik.base.Lane;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.api.records.TransactionGate;
+import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
@@ -26,7 +26,7 @@ import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
 /// Any thread.
 public record TransactionCoordinatorClient(
         int nodeId, Transactions transactions, CoordinatorTopic topic, PeerLeaders peers, Lane timers)
-        implements TransactionGate.Coordinators {
+        implements TransactionVerifier.Coordinators {
     private static final int TIMEOUT_MS = 10_000;
 
     /// Until another node is asked again whether the transaction before has ended.
@@ -34,12 +34,12 @@ public record TransactionCoordinatorClient(
 
     @Override
     public CompletableFuture<Map<TopicPartition, Errors>> ask(
-            TransactionGate.Writer writer, Set<TopicPartition> partitions, boolean adds) {
+            TransactionVerifier.Writer writer, Set<TopicPartition> partitions, boolean adds) {
         return ask(writer, partitions, adds, timers.nowMs() + Transactions.PATIENCE_MS);
     }
 
     private CompletableFuture<Map<TopicPartition, Errors>> ask(
-            TransactionGate.Writer writer, Set<TopicPartition> partitions, boolean adds, long untilMs) {
+            TransactionVerifier.Writer writer, Set<TopicPartition> partitions, boolean adds, long untilMs) {
         Optional<PartitionImage> coordinator = topic.stateFor(writer.transactionalId());
         int leader = coordinator.map(PartitionImage::leader).orElse(PartitionImage.NO_LEADER);
         CompletableFuture<Map<TopicPartition, Errors>> answer;
@@ -64,7 +64,7 @@ public record TransactionCoordinatorClient(
     }
 
     private CompletableFuture<Map<TopicPartition, Errors>> askHere(
-            TransactionGate.Writer writer, Set<TopicPartition> partitions, boolean adds) {
+            TransactionVerifier.Writer writer, Set<TopicPartition> partitions, boolean adds) {
         ProducerAndEpoch producer = new ProducerAndEpoch(writer.producerId(), writer.epoch());
         return adds
                 ? transactions
@@ -74,7 +74,10 @@ public record TransactionCoordinatorClient(
     }
 
     private CompletableFuture<Map<TopicPartition, Errors>> ask(
-            PartitionImage coordinator, TransactionGate.Writer writer, Set<TopicPartition> partitions, boolean adds) {
+            PartitionImage coordinator,
+            TransactionVerifier.Writer writer,
+            Set<TopicPartition> partitions,
+            boolean adds) {
         AddPartitionsToTxnTopicCollection topics = new AddPartitionsToTxnTopicCollection();
         for (TopicPartition partition : partitions) {
             AddPartitionsToTxnTopic known = topics.find(partition.topic());
@@ -105,7 +108,7 @@ public record TransactionCoordinatorClient(
     }
 
     private static Map<TopicPartition, Errors> errorsOf(
-            AddPartitionsToTxnResponse response, TransactionGate.Writer writer, Set<TopicPartition> partitions) {
+            AddPartitionsToTxnResponse response, TransactionVerifier.Writer writer, Set<TopicPartition> partitions) {
         Errors ofAll = Errors.forCode(response.data().errorCode());
         Map<TopicPartition, Errors> errors =
                 AddPartitionsHandler.ofAll(partitions, ofAll == Errors.NONE ? Errors.UNKNOWN_SERVER_ERROR : ofAll);

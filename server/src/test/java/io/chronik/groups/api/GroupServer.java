@@ -8,7 +8,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.server.api.AdvertisedAddress.Endpoint;
 import io.chronik.server.controller.InMemoryMetadata;
 import io.chronik.server.coordinator.Coordinators;
-import io.chronik.server.lane.Strands;
+import io.chronik.server.lane.Lanes;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ final class GroupServer implements AutoCloseable {
     final InMemoryMetadata metadata = new InMemoryMetadata();
     final Coordinators coordinators;
     private final Groups groups;
-    private final Strands strands = new Strands((lane, failure) -> {
+    private final Lanes strands = new Lanes((lane, failure) -> {
         throw new AssertionError(lane, failure);
     });
 

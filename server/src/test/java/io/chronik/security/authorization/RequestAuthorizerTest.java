@@ -149,7 +149,7 @@ class RequestAuthorizerTest {
 
     private Map<String, Errors> ask(String... topics) {
         RecordedRequest request = listOffsets(topics);
-        authorizer.pass(request, RequestAuthorizerTest::answer);
+        authorizer.intercept(request, RequestAuthorizerTest::answer);
         return errors(request);
     }
 
@@ -161,7 +161,7 @@ class RequestAuthorizerTest {
         RecordedRequest request = listOffsets("orders");
         // When
         List<ClientRequest> handled = new ArrayList<>();
-        authorizer.pass(request, handled::add);
+        authorizer.intercept(request, handled::add);
         // Then
         assertThat(handled).containsExactly(request);
         assertThat(authorizer.of(request)).isNull();
@@ -221,7 +221,7 @@ class RequestAuthorizerTest {
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"))));
         RecordedRequest request = listOffsets("mine", "yours");
         // When
-        authorizer.pass(request, asked -> asked.fail(new NotLeaderOrFollowerException("gone")));
+        authorizer.intercept(request, asked -> asked.fail(new NotLeaderOrFollowerException("gone")));
         // Then
         assertThat(errors(request)).containsOnlyKeys("mine", "yours");
     }
@@ -241,7 +241,7 @@ class RequestAuthorizerTest {
         RecordedRequest request = new RecordedRequest(RecordedRequest.received(ApiKeys.PRODUCE, 12, data), connection);
         // When
         List<Integer> topics = new ArrayList<>();
-        authorizer.pass(request, asked -> {
+        authorizer.intercept(request, asked -> {
             topics.add(((ProduceRequest) asked.body()).data().topicData().size());
             asked.replyNothing();
         });
@@ -386,7 +386,7 @@ class RequestAuthorizerTest {
                 new AccessControlEntry("User:*", "*", AclOperation.DELETE, AclPermissionType.ALLOW)))));
         DeleteGroupsRequestData data = new DeleteGroupsRequestData().setGroupsNames(List.of("billing"));
         // When
-        authorizer.pass(
+        authorizer.intercept(
                 new RecordedRequest(RecordedRequest.received(ApiKeys.DELETE_GROUPS, 2, data), connection.as("ann")),
                 _ -> {});
         // Then
@@ -435,7 +435,7 @@ class RequestAuthorizerTest {
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN, 3, new DescribeDelegationTokenRequestData().setOwners(null)),
                 connection.as("ann"));
         // When
-        authorizer.pass(
+        authorizer.intercept(
                 request,
                 asked -> asked.reply(AbstractResponse.parseResponse(
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN,
@@ -467,7 +467,7 @@ class RequestAuthorizerTest {
                                 .setOwnerPrincipalType("User")
                                 .setOwnerPrincipalName(owner)),
                 connection.as("ann"));
-        authorizer.pass(request, _ -> {});
+        authorizer.intercept(request, _ -> {});
         return request.waits()
                 ? null
                 : request.answer(AbstractResponse.class)

@@ -278,7 +278,7 @@ class TopicIdAuthorizationTest {
                 .setTopics(List.of(new MetadataRequestTopic().setName("orders")));
         List<Boolean> mayCreate = new ArrayList<>();
         // When
-        authorizer.pass(
+        authorizer.intercept(
                 new RecordedRequest(RecordedRequest.received(ApiKeys.METADATA, 12, data), new RecordedConnection()),
                 request -> mayCreate.add(((MetadataRequest) request.body()).allowAutoTopicCreation()));
         // Then
@@ -318,7 +318,7 @@ class TopicIdAuthorizationTest {
 
     private AbstractResponse send(ApiKeys api, int version, ApiMessage data) {
         return RecordedRequest.ask(
-                request -> authorizer.pass(
+                request -> authorizer.intercept(
                         request,
                         api == ApiKeys.FETCH
                                 ? fetchHandler

@@ -10,7 +10,7 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.net.Admission;
+import io.chronik.server.net.ConnectionAdmission;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -37,9 +37,9 @@ class ConnectionQuotasTest {
     }
 
     /// Connections that are taken when `count` come at once.
-    private static long taken(Admission admission, InetAddress peer, int count) {
+    private static long taken(ConnectionAdmission admission, InetAddress peer, int count) {
         long taken = 0;
-        for (int i = 0; i < count; i++) if (admission.enter(peer).taken()) taken++;
+        for (int i = 0; i < count; i++) if (admission.enter(peer).accepted()) taken++;
         return taken;
     }
 
@@ -53,11 +53,11 @@ class ConnectionQuotasTest {
                         new ClientQuotaEntity(Map.of(ClientQuotaEntity.IP, "10.0.0.1")),
                         new TreeMap<>(Map.of("connection_creation_rate", 5.0)),
                         List.of()));
-        Admission admission = rates.of("PLAINTEXT");
+        ConnectionAdmission admission = rates.of("PLAINTEXT");
 
         // Then
         assertThat(taken(admission, ONE, 100)).isEqualTo(5);
-        assertThat(admission.enter(ONE)).isEqualTo(new Admission.Answer(false, 1_000));
+        assertThat(admission.enter(ONE)).isEqualTo(new ConnectionAdmission.Result(false, 1_000));
         assertThat(taken(admission, OTHER, 100)).isEqualTo(100);
         nowNs += MILLISECONDS.toNanos(400);
         assertThat(taken(admission, ONE, 100)).isEqualTo(2);
@@ -67,20 +67,20 @@ class ConnectionQuotasTest {
     void aListenerThatIsCalledTooFastAcceptsMoreSlowly() {
         // Given
         ConnectionQuotas rates = rates(Map.of("listener.name.open.max.connection.creation.rate", "10"));
-        Admission open = rates.of("OPEN");
+        ConnectionAdmission open = rates.of("OPEN");
 
         // Then
         assertThat(taken(open, ONE, 10)).isEqualTo(10);
-        assertThat(open.enter(ONE)).isEqualTo(new Admission.Answer(true, 101));
-        assertThat(rates.of("OTHER").enter(ONE)).isEqualTo(Admission.Answer.WELCOME);
+        assertThat(open.enter(ONE)).isEqualTo(new ConnectionAdmission.Result(true, 101));
+        assertThat(rates.of("OTHER").enter(ONE)).isEqualTo(ConnectionAdmission.Result.WELCOME);
     }
 
     @Test
     void theRateOfAllListenersChangesWhileTheNodeRuns() {
         // Given
         ConnectionQuotas rates = rates(Map.of());
-        Admission admission = rates.of("PLAINTEXT");
-        assertThat(admission.enter(ONE)).isEqualTo(Admission.Answer.WELCOME);
+        ConnectionAdmission admission = rates.of("PLAINTEXT");
+        assertThat(admission.enter(ONE)).isEqualTo(ConnectionAdmission.Result.WELCOME);
 
         // When
         apply(
@@ -100,16 +100,16 @@ class ConnectionQuotasTest {
     @Test
     void aListenerHasItsOwnMostConnections() {
         // Given
-        Admission admission =
+        ConnectionAdmission admission =
                 rates(Map.of("listener.name.open.max.connections", "2")).of("OPEN");
         assertThat(taken(admission, ONE, 2)).isEqualTo(2);
 
         // When
-        assertThat(admission.enter(OTHER).taken()).isFalse();
+        assertThat(admission.enter(OTHER).accepted()).isFalse();
         admission.leave(OTHER);
         admission.leave(ONE);
 
         // Then
-        assertThat(admission.enter(OTHER).taken()).isTrue();
+        assertThat(admission.enter(OTHER).accepted()).isTrue();
     }
 }

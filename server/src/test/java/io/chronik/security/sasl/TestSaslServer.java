@@ -4,14 +4,14 @@ import io.chronik.security.api.SaslHandlers;
 import io.chronik.security.sasl.SaslMechanism.Callbacks;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
+import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.config.sasl.SaslConfig;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.listener.KafkaListener;
 import io.chronik.server.net.listener.ListenerSecurity;
-import io.chronik.server.net.listener.Network;
+import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.net.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -63,12 +63,12 @@ final class TestSaslServer implements AutoCloseable {
     final SaslAuthenticator login;
     private final EventLoops loops = EventLoops.start(1);
     private final AuthenticationThreads threads = new AuthenticationThreads();
-    private final Network network = new Network(
+    private final SocketServer network = new SocketServer(
             loops,
-            NetSettings.defaults()
+            NetworkSettings.defaults()
                     .withConnections(2 * MAX_STRANGERS, Integer.MAX_VALUE)
                     .withRequestMemory(REQUEST_MEMORY),
-            NetListener.NONE);
+            NetworkMeter.NONE);
     private final KafkaListener listener;
 
     /// `maxSessionMs` 0: logins count for ever.
@@ -92,7 +92,7 @@ final class TestSaslServer implements AutoCloseable {
         mechanisms.put(BROKEN, new Broken());
         login = new SaslAuthenticator(
                 new SaslPolicy(config, mechanisms, patienceMs, required), threads, AuthenticationMeter.NONE);
-        Apis.Builder apis = new Apis.Builder(Guard.OPEN)
+        Apis.Builder apis = new Apis.Builder(RequestInterceptor.OPEN)
                 .add(
                         ApiKeys.METADATA,
                         request -> request.reply(new MetadataResponse(

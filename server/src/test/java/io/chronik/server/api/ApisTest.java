@@ -35,7 +35,7 @@ class ApisTest {
     @Test
     void everyRangeIsThatOfKafka44() throws Exception {
         // Given
-        Apis.Builder builder = new Apis.Builder(Guard.OPEN);
+        Apis.Builder builder = new Apis.Builder(RequestInterceptor.OPEN);
         for (ApiKeys api : ApiKeys.brokerApis()) if (api != ApiKeys.API_VERSIONS) builder.add(api, _ -> {});
         Apis apis = builder.build(IDENTITY);
         // When
@@ -59,7 +59,9 @@ class ApisTest {
 
     @Test
     void onlyWhatIsRegisteredIsAdvertised() {
-        Apis apis = new Apis.Builder(Guard.OPEN).add(ApiKeys.PRODUCE, _ -> {}).build(IDENTITY);
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN)
+                .add(ApiKeys.PRODUCE, _ -> {})
+                .build(IDENTITY);
         assertThat(ask(apis, client(), 4).apiKeys())
                 .containsExactly(
                         new ApiVersion()
@@ -78,7 +80,7 @@ class ApisTest {
 
     @Test
     void removedAndDoubledKeysAreRefused() {
-        Apis.Builder builder = new Apis.Builder(Guard.OPEN).add(ApiKeys.PRODUCE, _ -> {});
+        Apis.Builder builder = new Apis.Builder(RequestInterceptor.OPEN).add(ApiKeys.PRODUCE, _ -> {});
         assertThatThrownBy(() -> builder.add(ApiKeys.PRODUCE, _ -> {})).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> builder.add(ApiKeys.LEADER_AND_ISR, _ -> {}))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -87,7 +89,7 @@ class ApisTest {
     @Test
     void featuresWithAMinimumOf0AreLeftOutBeforeV4() {
         // Given
-        Apis apis = new Apis.Builder(Guard.OPEN)
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN)
                 .add(ApiKeys.CONSUMER_GROUP_HEARTBEAT, _ -> {})
                 .build(IDENTITY);
         // When
@@ -108,14 +110,14 @@ class ApisTest {
 
     @Test
     void groupVersionGoesWithTheConsumerGroupApi() {
-        Apis apis = new Apis.Builder(Guard.OPEN).build(IDENTITY);
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN).build(IDENTITY);
         assertThat(ask(apis, client(), 4).finalizedFeatures().find("group.version"))
                 .isNull();
     }
 
     @Test
     void aClientThatMeansAnotherNodeIsToldToRebootstrap() {
-        Apis apis = new Apis.Builder(Guard.OPEN).build(IDENTITY);
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN).build(IDENTITY);
         assertThat(ask(apis, client().setClusterId("cluster").setNodeId(1), 5).errorCode())
                 .isZero();
         assertThat(ask(apis, client(), 5).errorCode()).isZero();
@@ -130,7 +132,7 @@ class ApisTest {
 
     @Test
     void anInvalidSoftwareNameIsRefused() {
-        Apis apis = new Apis.Builder(Guard.OPEN).build(IDENTITY);
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN).build(IDENTITY);
         for (String name : List.of("", "-a", "a b", "a\u0007"))
             assertThat(ask(apis, client().setClientSoftwareName(name), 3).errorCode())
                     .isEqualTo(Errors.INVALID_REQUEST.code());

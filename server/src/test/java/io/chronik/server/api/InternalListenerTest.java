@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.api.internal.InternalApis;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.SilenceClock;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.liveness.LoadAwareClock;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.listener.ListenerSecurity;
-import io.chronik.server.net.listener.Network;
-import io.chronik.server.net.tls.OutgoingTls;
+import io.chronik.server.net.listener.SocketServer;
+import io.chronik.server.net.tls.OutboundTls;
 import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.peer.NettyPeerNetwork;
 import io.chronik.server.peer.PeerConnection;
@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Nodes and clients have different listeners, and neither gets what is the other's.
 class InternalListenerTest {
     private final EventLoops loops = EventLoops.start(2);
-    private final List<Network> servers = new ArrayList<>();
+    private final List<SocketServer> servers = new ArrayList<>();
     private final NettyPeerNetwork peers = new NettyPeerNetwork(
             1,
             loops,
@@ -61,8 +61,8 @@ class InternalListenerTest {
             Runnable::run,
             _ -> Optional.empty(),
             Optional::empty,
-            OutgoingTls.NONE,
-            SilenceClock.realTime());
+            OutboundTls.NONE,
+            LoadAwareClock.realTime());
 
     @AfterEach
     void close() {
@@ -72,7 +72,7 @@ class InternalListenerTest {
     }
 
     private PeerConnection to(RequestHandler handler) throws Exception {
-        Network server = new Network(loops, NetSettings.defaults(), NetListener.NONE);
+        SocketServer server = new SocketServer(loops, NetworkSettings.defaults(), NetworkMeter.NONE);
         servers.add(server);
         var listener = server.listen(
                 "CONTROLLER",
@@ -119,10 +119,10 @@ class InternalListenerTest {
                 "ALLOCATE_PRODUCER_IDS"
             })
     void whatNodesSayToEachOtherIsForNoClientListener(ApiKeys api) {
-        Apis.Builder clients = new Apis.Builder(Guard.OPEN);
+        Apis.Builder clients = new Apis.Builder(RequestInterceptor.OPEN);
         assertThatThrownBy(() -> clients.add(api, _ -> {})).isInstanceOf(IllegalArgumentException.class);
         assertThat(clients.build(identity("c")).ranges()).doesNotContainKey(api);
-        assertThat(new Apis.Builder(Guard.OPEN)
+        assertThat(new Apis.Builder(RequestInterceptor.OPEN)
                         .forNodes()
                         .add(api, _ -> {})
                         .build(identity("c"))
@@ -132,18 +132,18 @@ class InternalListenerTest {
 
     @Test
     void clientsGetNothingOnTheInternalListener() {
-        Apis.Builder nodes = new Apis.Builder(Guard.OPEN).forNodes();
+        Apis.Builder nodes = new Apis.Builder(RequestInterceptor.OPEN).forNodes();
         for (ApiKeys api : List.of(ApiKeys.PRODUCE, ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.JOIN_GROUP))
             assertThatThrownBy(() -> nodes.add(api, _ -> {})).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void aHeartbeatOverAClientListenerAndACoordinatorOverTheInternalOneAreNotServed() throws Exception {
-        PeerConnection client = to(new Apis.Builder(Guard.OPEN)
+        PeerConnection client = to(new Apis.Builder(RequestInterceptor.OPEN)
                 .add(ApiKeys.FIND_COORDINATOR, request -> request.close("not asked"))
                 .build(identity("c")));
         assertThatThrownBy(() -> ask(client, heartbeat())).hasCauseInstanceOf(UnsupportedVersionException.class);
-        PeerConnection internal = to(new Apis.Builder(Guard.OPEN)
+        PeerConnection internal = to(new Apis.Builder(RequestInterceptor.OPEN)
                 .forNodes()
                 .add(
                         ApiKeys.BROKER_HEARTBEAT,
@@ -158,7 +158,7 @@ class InternalListenerTest {
 
     @Test
     void aNodeThatIsStartingSaysSoAndTakesTheRestLaterOnTheSameConnection() throws Exception {
-        InternalApis apis = new InternalApis(new Apis.Builder(Guard.OPEN)
+        InternalApis apis = new InternalApis(new Apis.Builder(RequestInterceptor.OPEN)
                 .forNodes()
                 .add(
                         ApiKeys.DESCRIBE_CLUSTER,
@@ -173,7 +173,7 @@ class InternalListenerTest {
         // Given a connection from before
         ask(connection, describe);
         // When
-        apis.serve(new Apis.Builder(Guard.OPEN)
+        apis.serve(new Apis.Builder(RequestInterceptor.OPEN)
                 .forNodes()
                 .add(
                         ApiKeys.BROKER_HEARTBEAT,
@@ -189,7 +189,7 @@ class InternalListenerTest {
 
     @Test
     void aFetchGoesToTheMetadataOrToTheReplicas() throws Exception {
-        PeerConnection connection = to(new Apis.Builder(Guard.OPEN)
+        PeerConnection connection = to(new Apis.Builder(RequestInterceptor.OPEN)
                 .forNodes()
                 .add(
                         ApiKeys.FETCH,

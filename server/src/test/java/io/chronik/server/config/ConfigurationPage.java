@@ -191,7 +191,7 @@ final class ConfigurationPage {
         List<ConfigKey> keys = List.copyOf(catalog.keys(ConfigResource.Type.BROKER));
         for (ConfigKey key : keys) {
             if (catalog.treatment(ConfigResource.Type.BROKER, key.name()).orElseThrow()
-                    instanceof Treatment.Refused(String advice))
+                    instanceof Treatment.Rejected(String advice))
                 page.append("- `%s`: %s.\n".formatted(key.name(), advice));
         }
     }

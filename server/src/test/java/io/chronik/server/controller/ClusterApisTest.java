@@ -6,7 +6,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.cluster.ControllerHandlers;
-import io.chronik.server.api.internal.NodeHandlers;
+import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
@@ -70,7 +70,7 @@ class ClusterApisTest {
 
     @BeforeEach
     void aClusterOfTwo() {
-        handlers.putAll(new NodeHandlers(controller).handlers());
+        handlers.putAll(new InternalControllerHandlers(controller).handlers());
         handlers.putAll(new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS));
         controller.onLeader(1, log.elect(1));
         time.settle();
@@ -79,7 +79,7 @@ class ClusterApisTest {
         CreateTopicsRequestData topics = new CreateTopicsRequestData();
         topics.topics()
                 .add(new CreatableTopic().setName("orders").setNumPartitions(1).setReplicationFactor((short) 1));
-        var created = controller.ask(ControllerRequests.CREATE_TOPICS, topics);
+        var created = controller.submit(ControllerRequests.CREATE_TOPICS, topics);
         time.settle();
         assertThat(created.join().topics().find("orders").errorCode()).isZero();
     }

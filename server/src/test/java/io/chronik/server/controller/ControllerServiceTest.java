@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -77,8 +77,8 @@ class ControllerServiceTest {
     /// Those of a release that has one level more, to which DeleteTopic belongs.
     private static ControllerSettings settings() {
         ControllerSettings defaults = ControllerSettings.defaults();
-        MetadataLevels levels = new MetadataLevels(
-                new MetadataLevels.Known((short) 1, (short) 2),
+        MetadataVersions levels = new MetadataVersions(
+                new MetadataVersions.Supported((short) 1, (short) 2),
                 command -> command instanceof Command.DeleteTopic ? 2 : 1);
         return new ControllerSettings(
                 defaults.numPartitions(),
@@ -96,7 +96,7 @@ class ControllerServiceTest {
         ClusterImage before = image.current();
 
         // When
-        Errors early = failure(controller.ask(ControllerRequests.DELETE_TOPICS, request));
+        Errors early = failure(controller.submit(ControllerRequests.DELETE_TOPICS, request));
         ClusterImage untouched = image.current();
         int refused = update(2);
         List.of(1, 2, 3).forEach(this::upgrade);
@@ -107,7 +107,8 @@ class ControllerServiceTest {
         assertThat(untouched).isEqualTo(before);
         assertThat(Errors.forCode((short) refused)).isEqualTo(Errors.INVALID_UPDATE_VERSION);
         assertThat(raised).isZero();
-        assertThat(ok(controller.ask(ControllerRequests.DELETE_TOPICS, request)).responses())
+        assertThat(ok(controller.submit(ControllerRequests.DELETE_TOPICS, request))
+                        .responses())
                 .hasSize(1);
         assertThat(image.current().topic("orders")).isEmpty();
     }
@@ -116,10 +117,11 @@ class ControllerServiceTest {
         UpdateFeaturesRequestData request = new UpdateFeaturesRequestData();
         request.featureUpdates()
                 .add(new UpdateFeaturesRequestData.FeatureUpdateKey()
-                        .setFeature(MetadataLevels.FEATURE)
+                        .setFeature(MetadataVersions.FEATURE)
                         .setMaxVersionLevel((short) level)
                         .setUpgradeType((byte) 1));
-        return ok(controller.ask(ControllerRequests.UPDATE_FEATURES, request)).errorCode();
+        return ok(controller.submit(ControllerRequests.UPDATE_FEATURES, request))
+                .errorCode();
     }
 
     /// The node starts again, with the next release.
@@ -129,7 +131,7 @@ class ControllerServiceTest {
         registration
                 .features()
                 .add(new BrokerRegistrationRequestData.Feature()
-                        .setName(MetadataLevels.FEATURE)
+                        .setName(MetadataVersions.FEATURE)
                         .setMinSupportedVersion((short) 1)
                         .setMaxSupportedVersion((short) 2));
         ok(controller.registerBroker(registration));
@@ -176,7 +178,7 @@ class ControllerServiceTest {
         Errors unknown = failure(controller.brokerHeartbeat(
                 new BrokerHeartbeatRequestData().setBrokerId(9).setBrokerEpoch(1), 7));
         Errors stale = failure(controller.brokerHeartbeat(heartbeat(2, 1_000).setBrokerEpoch(old), 7));
-        Errors staleIds = failure(controller.ask(
+        Errors staleIds = failure(controller.submit(
                 ControllerRequests.ALLOCATE_PRODUCER_IDS,
                 new AllocateProducerIdsRequestData().setBrokerId(2).setBrokerEpoch(old)));
         Errors another = failure(controller.registerBroker(registration(3).setClusterId("another")));
@@ -365,7 +367,7 @@ class ControllerServiceTest {
         // Then
         assertThat(state(3)).isEqualTo(NodeImage.State.ACTIVE);
         assertThat(failure(controller.brokerHeartbeat(heartbeat(3, 1), 7))).isEqualTo(Errors.NOT_CONTROLLER);
-        assertThat(failure(controller.ask(ControllerRequests.ALTER_PARTITION, new AlterPartitionRequestData())))
+        assertThat(failure(controller.submit(ControllerRequests.ALTER_PARTITION, new AlterPartitionRequestData())))
                 .isEqualTo(Errors.NOT_CONTROLLER);
         assertThat(failure(controller.registerBroker(registration(3)))).isEqualTo(Errors.NOT_CONTROLLER);
     }
@@ -462,7 +464,7 @@ class ControllerServiceTest {
 
         // When
         AlterPartitionResponseData answer =
-                ok(controller.ask(ControllerRequests.ALTER_PARTITION, shrink(2, requireNonNull(epochs.get(2)))));
+                ok(controller.submit(ControllerRequests.ALTER_PARTITION, shrink(2, requireNonNull(epochs.get(2)))));
 
         // Then
         assertThat(answer.errorCode()).isZero();
@@ -528,7 +530,7 @@ class ControllerServiceTest {
                 .add(new CreatableReplicaAssignment().setPartitionIndex(0).setBrokerIds(replicas));
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic);
-        return controller.ask(ControllerRequests.CREATE_TOPICS, request);
+        return controller.submit(ControllerRequests.CREATE_TOPICS, request);
     }
 
     private long register(int node) {

@@ -73,7 +73,7 @@ class FailedDecisionsTest {
         if (trapped) topic.configs().add(new CreatableTopicConfig().setName("a").setValue("b"));
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         request.topics().add(topic);
-        CompletableFuture<?> created = controller.ask(ControllerRequests.CREATE_TOPICS, request);
+        CompletableFuture<?> created = controller.submit(ControllerRequests.CREATE_TOPICS, request);
         time.settle();
         return created;
     }

@@ -77,7 +77,7 @@ class ForwardingMetadataTest {
     private CompletableFuture<CreateTopicsResponseData> create() {
         CreateTopicsRequestData data = new CreateTopicsRequestData().setTimeoutMs(10_000);
         data.topics().add(new CreatableTopic().setName("t").setNumPartitions(1).setReplicationFactor((short) 1));
-        return metadata.ask(ControllerRequests.CREATE_TOPICS, data);
+        return metadata.submit(ControllerRequests.CREATE_TOPICS, data);
     }
 
     private void passBarrier(int node, long highWatermark) {
@@ -160,7 +160,7 @@ class ForwardingMetadataTest {
                         .setName("retention.ms")
                         .setValue("1"));
         data.resources().add(resource);
-        var answer = metadata.ask(ControllerRequests.ALTER_CONFIGS, data);
+        var answer = metadata.submit(ControllerRequests.ALTER_CONFIGS, data);
         Asked asked = asked(2);
         assertThat(((AlterConfigsRequest) asked.request()).data()).isEqualTo(data);
         asked.reply(new AlterConfigsResponse(new AlterConfigsResponseData()));
@@ -174,7 +174,7 @@ class ForwardingMetadataTest {
         log.lead(2);
         ElectLeadersRequestData all =
                 new ElectLeadersRequestData().setTopicPartitions(null).setTimeoutMs(9_000);
-        var answer = metadata.ask(ControllerRequests.ELECT_LEADERS, all);
+        var answer = metadata.submit(ControllerRequests.ELECT_LEADERS, all);
         Asked asked = asked(2);
         assertThat(((ElectLeadersRequest) asked.request()).data()).isEqualTo(all);
         asked.reply(new ElectLeadersResponse(new ElectLeadersResponseData()));
@@ -202,9 +202,9 @@ class ForwardingMetadataTest {
         }
 
         // When
-        var election = metadata.ask(ControllerRequests.ELECT_LEADERS, unknownElection);
+        var election = metadata.submit(ControllerRequests.ELECT_LEADERS, unknownElection);
         ElectLeadersRequest sentElection = (ElectLeadersRequest) asked(2).request();
-        var configs = metadata.ask(ControllerRequests.ALTER_CONFIGS, twice);
+        var configs = metadata.submit(ControllerRequests.ALTER_CONFIGS, twice);
         AlterConfigsRequest sentConfigs = (AlterConfigsRequest) asked(2).request();
 
         // Then
@@ -218,7 +218,7 @@ class ForwardingMetadataTest {
     @Test
     void producerIdsComeWithoutWaitingForTheImage() {
         log.lead(2);
-        var block = metadata.ask(
+        var block = metadata.submit(
                 ControllerRequests.ALLOCATE_PRODUCER_IDS,
                 new AllocateProducerIdsRequestData().setBrokerId(1).setBrokerEpoch(57));
         Asked asked = asked(2);

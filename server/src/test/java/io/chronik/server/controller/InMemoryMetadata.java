@@ -3,7 +3,7 @@ package io.chronik.server.controller;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -40,11 +40,11 @@ public final class InMemoryMetadata implements MetadataService {
     }
 
     public InMemoryMetadata(ClusterImage image) {
-        this(image, MetadataLevels.OF_THIS_RELEASE.known());
+        this(image, MetadataVersions.OF_THIS_RELEASE.supported());
     }
 
     /// `levels`: what the release of the node knows.
-    public InMemoryMetadata(ClusterImage image, MetadataLevels.Known levels) {
+    public InMemoryMetadata(ClusterImage image, MetadataVersions.Supported levels) {
         NodeImage node = new NodeImage(
                 NODE_ID, 1, Uuid.ONE_UUID, Uuid.ZERO_UUID, List.of(), null, NodeImage.State.ACTIVE, false, 0, levels);
         this.image = new ClusterImage(
@@ -101,7 +101,7 @@ public final class InMemoryMetadata implements MetadataService {
     }
 
     @Override
-    public synchronized <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> ask(
+    public synchronized <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(
             ControllerRequest<Q, A> what, Q request) {
         asked.add(request);
         A answer = decide(what, request);
@@ -115,7 +115,7 @@ public final class InMemoryMetadata implements MetadataService {
             ControllerRequest<Q, A> what, Q request) {
         if (!(what.work() instanceof ControllerRequest.Work.Decide<Q, A>(var decider)))
             throw new UnsupportedOperationException(what.api() + " asks the quorum");
-        var grounds = new ControllerRequest.Grounds(
+        var grounds = new ControllerRequest.Context(
                 image,
                 ControllerSettings.defaults(),
                 new KafkaConfigCatalog(),

@@ -53,7 +53,7 @@ class RepeatedRequestsTest {
             ControllerRequest<Q, A> what, Q request, Runnable between) {
         learn();
         log.lead(2);
-        CompletableFuture<A> answer = node.ask(what, request);
+        CompletableFuture<A> answer = node.submit(what, request);
         decide(what, 2);
         peers.to(2, Purpose.CONTROLLER).breakOff(Reason.CLOSED_BY_PEER);
         between.run();
@@ -82,7 +82,7 @@ class RepeatedRequestsTest {
                 .getFirst()
                 .request()
                 .data();
-        return cluster.ask(what, asked).join();
+        return cluster.submit(what, asked).join();
     }
 
     private void learn() {

@@ -23,7 +23,9 @@ class RequesterTest {
     }
 
     private static ApiMessage afterTheWay(ApiKeys api, ApiMessage request) {
-        return new AsItCame(api, request).build(api.latestVersion(false)).data();
+        return new ForwardedRequestBuilder(api, request)
+                .build(api.latestVersion(false))
+                .data();
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package io.chronik.server.coordinator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.server.controller.InMemoryMetadata;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ class RequiredMetadataVersionTest {
     void theFirstRequestRaisesTheCluster() {
         // Given
         InMemoryMetadata metadata = new InMemoryMetadata();
-        RequiredMetadataVersion level = new RequiredMetadataVersion(metadata, MetadataLevels.TRANSACTIONS, "topic");
+        RequiredMetadataVersion level = new RequiredMetadataVersion(metadata, MetadataVersions.TRANSACTIONS, "topic");
         assertThat(level.isInForce()).isFalse();
 
         // When
@@ -21,14 +21,14 @@ class RequiredMetadataVersionTest {
 
         // Then
         assertThat(level.isInForce()).isTrue();
-        assertThat(MetadataLevels.inForce(metadata.image())).isEqualTo(MetadataLevels.TRANSACTIONS);
+        assertThat(MetadataVersions.finalized(metadata.image())).isEqualTo(MetadataVersions.TRANSACTIONS);
     }
 
     @Test
     void aNodeOfAnOlderReleaseIsNamed() {
         // Given
-        InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY, MetadataLevels.Known.FIRST_ONLY);
-        RequiredMetadataVersion level = new RequiredMetadataVersion(metadata, MetadataLevels.TRANSACTIONS, "topic");
+        InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY, MetadataVersions.Supported.FIRST_ONLY);
+        RequiredMetadataVersion level = new RequiredMetadataVersion(metadata, MetadataVersions.TRANSACTIONS, "topic");
 
         // When
         Throwable refusal = level.raise().exceptionNow();
@@ -43,10 +43,10 @@ class RequiredMetadataVersionTest {
     @Test
     void groupsNeedNothing() {
         // Given
-        InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY, MetadataLevels.Known.FIRST_ONLY);
+        InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY, MetadataVersions.Supported.FIRST_ONLY);
 
         // When
-        new RequiredMetadataVersion(metadata, MetadataLevels.FIRST, "topic")
+        new RequiredMetadataVersion(metadata, MetadataVersions.FIRST, "topic")
                 .raise()
                 .join();
 

@@ -7,7 +7,7 @@ import io.chronik.server.config.HttpConfig;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.AdminHttp.Health;
 import io.chronik.server.http.AdminHttp.Page;
-import io.chronik.server.net.NetListener;
+import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.transport.BindFailure;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
@@ -48,7 +48,7 @@ class AdminHttpTest {
         http = AdminHttp.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Encryption.NONE,
-                NetListener.NONE,
+                NetworkMeter.NONE,
                 CONFIG,
                 pages);
     }
@@ -187,7 +187,7 @@ class AdminHttpTest {
 
     @Test
     void aTakenPortIsNamed() {
-        assertThatThrownBy(() -> AdminHttp.start(http.address(), Encryption.NONE, NetListener.NONE, CONFIG, Map.of()))
+        assertThatThrownBy(() -> AdminHttp.start(http.address(), Encryption.NONE, NetworkMeter.NONE, CONFIG, Map.of()))
                 .isInstanceOf(BindFailure.class)
                 .hasMessageContaining("(listener HTTP): the port is in use");
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.server.config.HttpConfig;
 import io.chronik.server.http.AdminHttp.Content;
-import io.chronik.server.net.NetListener;
+import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.tls.Encryption;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -30,7 +30,7 @@ class HttpConformanceTest {
         http = AdminHttp.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Encryption.NONE,
-                NetListener.NONE,
+                NetworkMeter.NONE,
                 new HttpConfig(List.of(), List.of(), "/kafka"),
                 Map.of("/page", Route.guarded(() -> Content.text(200, "the page"))));
         http.show((request, _) -> request.path().equals("/echo")

@@ -9,7 +9,7 @@ import io.chronik.server.config.NodeSettings;
 import io.chronik.server.http.AdminHttp.Body;
 import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.HttpPort.Limits;
-import io.chronik.server.net.NetListener;
+import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.NoLeaks;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.tls.Encryption.Mode;
@@ -95,16 +95,16 @@ class HttpPortTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 limits,
                 encryption,
-                new NetListener() {
+                new NetworkMeter() {
                     @Override
-                    public void onAnswered(
+                    public void onResponse(
                             ApiKeys api, int requestBytes, long replyBytes, long localNs, long remoteNs, long sendNs) {}
 
                     @Override
                     public void onConnections(String listener, int delta) {}
 
                     @Override
-                    public void onTlsRefused(String listener) {
+                    public void onTlsRejected(String listener) {
                         refused.incrementAndGet();
                     }
                 },

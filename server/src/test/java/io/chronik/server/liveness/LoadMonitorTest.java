@@ -107,13 +107,13 @@ class LoadMonitorTest {
         assertThat(expiredAfterMs).isEmpty();
     }
 
-    private long tookMs(SilenceClock clock) {
+    private long tookMs(LoadAwareClock clock) {
         var _ = startTimeout(clock);
         time.advance(60_000);
         return expiredAfterMs.getLast();
     }
 
-    private Lane.Timer startTimeout(SilenceClock clock) {
+    private Lane.Timer startTimeout(LoadAwareClock clock) {
         long startMs = time.nowMs();
         return clock.on(time.lane()).after(TIMEOUT_MS, () -> expiredAfterMs.add(time.nowMs() - startMs));
     }

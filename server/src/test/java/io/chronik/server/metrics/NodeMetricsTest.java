@@ -75,7 +75,7 @@ class NodeMetricsTest {
         metrics.produced().onProduceFailed("a");
         metrics.fetched().onFetched("a", 300);
         metrics.network().onConnections("PLAINTEXT", 1);
-        for (int i = 0; i < 100; i++) metrics.network().onAnswered(ApiKeys.PRODUCE, 50, 60, 1000, 5_000_000, 1000);
+        for (int i = 0; i < 100; i++) metrics.network().onResponse(ApiKeys.PRODUCE, 50, 60, 1000, 5_000_000, 1000);
         metrics.onSyncRound(3, 5000, 300_000);
         // Then
         assertThat(scrape(metrics).lines())

@@ -9,7 +9,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
-import io.chronik.metadata.controller.nodes.Membership;
+import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.server.controller.ControllerChannel;
 import java.util.List;
@@ -46,7 +46,7 @@ class LostReplicaReportTest {
         public <R extends AbstractResponse> CompletableFuture<R> send(
                 AbstractRequest.Builder<?> request, long timeoutMs, Class<R> type) {
             var asked = (AssignReplicasToDirsRequest) request.build(request.latestAllowedVersion());
-            var decision = new Membership(image, ControllerSettings.defaults(), new KafkaConfigCatalog())
+            var decision = new NodeLifecycle(image, ControllerSettings.defaults(), new KafkaConfigCatalog())
                     .loseReplicas(asked.data());
             for (Command command : decision.commands()) image = image.apply(command);
             return CompletableFuture.completedFuture(type.cast(new AssignReplicasToDirsResponse(decision.reply())));

@@ -17,7 +17,7 @@ import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
-import io.chronik.server.lane.Strands;
+import io.chronik.server.lane.Lanes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +60,7 @@ class LostReplicasTest {
     private Life life;
 
     private final class Life implements DiskSyncer.Listener, AutoCloseable {
-        final Strands strands = new Strands((lane, failure) -> failures.add(failure));
+        final Lanes strands = new Lanes((lane, failure) -> failures.add(failure));
         final FileLogStore store;
         final PartitionRegistry registry;
 

@@ -7,14 +7,14 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
+import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.SilenceClock;
-import io.chronik.server.net.Login;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.liveness.LoadAwareClock;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.listener.ListenerSecurity;
-import io.chronik.server.net.listener.Network;
+import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.tls.Encryption.Mode;
 import io.chronik.server.net.transport.EventLoops;
@@ -45,11 +45,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class EncryptedPeersTest {
     private final EventLoops loops = EventLoops.start(2);
-    private final Network server = new Network(loops, NetSettings.defaults(), NetListener.NONE);
+    private final SocketServer server = new SocketServer(loops, NetworkSettings.defaults(), NetworkMeter.NONE);
     private final InterNodeTls here = new InterNodeTls();
     private final InterNodeTls there = new InterNodeTls();
     private final NettyPeerNetwork peers = new NettyPeerNetwork(
-            1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, here, SilenceClock.realTime());
+            1, loops, loops, Runnable::run, _ -> Optional.empty(), Optional::empty, here, LoadAwareClock.realTime());
     private final BlockingQueue<SecurityProtocol> protocols = new LinkedBlockingQueue<>();
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final Logger log = (Logger) org.slf4j.LoggerFactory.getLogger("io.chronik.server.net");
@@ -72,7 +72,7 @@ class EncryptedPeersTest {
     }
 
     private HostPort serve(Encryption encryption) throws Exception {
-        Apis apis = new Apis.Builder(Guard.OPEN)
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN)
                 .forNodes()
                 .add(ApiKeys.DESCRIBE_CLUSTER, request -> {
                     protocols.add(request.connection().protocol());
@@ -82,7 +82,7 @@ class EncryptedPeersTest {
         var listener = server.listen(
                 "CONTROLLER",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new ListenerSecurity(SecurityProtocol.PLAINTEXT, encryption, Login.NONE),
+                new ListenerSecurity(SecurityProtocol.PLAINTEXT, encryption, ConnectionAuthenticator.NONE),
                 apis);
         return new HostPort("127.0.0.1", listener.address().getPort());
     }

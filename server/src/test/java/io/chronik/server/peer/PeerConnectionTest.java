@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.config.HostPort;
 import io.chronik.server.lane.VirtualTime;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import io.chronik.server.peer.PeerConnection.Reason;
 import io.chronik.server.peer.ScriptedDialer.ScriptedWire;
 import java.io.IOException;
@@ -48,8 +48,8 @@ class PeerConnectionTest {
         return made;
     }
 
-    private CompletableFuture<PeerAnswer> ask(int timeoutMs) {
-        CompletableFuture<PeerAnswer> answer = link.send(
+    private CompletableFuture<PeerResponse> ask(int timeoutMs) {
+        CompletableFuture<PeerResponse> answer = link.send(
                         new DescribeClusterRequest.Builder(new DescribeClusterRequestData()), timeoutMs)
                 .toCompletableFuture();
         time.settle();
@@ -64,7 +64,7 @@ class PeerConnectionTest {
         return dialer.opened.getLast();
     }
 
-    private static String cluster(CompletableFuture<PeerAnswer> answer) {
+    private static String cluster(CompletableFuture<PeerResponse> answer) {
         assertThat(answer).isCompleted();
         return ((DescribeClusterResponse) answer.join().body()).data().clusterId();
     }
@@ -77,7 +77,7 @@ class PeerConnectionTest {
 
     @Test
     void answersGoToTheirRequestsAndEightAreInFlight() {
-        List<CompletableFuture<PeerAnswer>> answers = new ArrayList<>();
+        List<CompletableFuture<PeerResponse>> answers = new ArrayList<>();
         for (int i = 0; i < 10; i++) answers.add(ask(5_000));
         wire().acceptWith(SERVED);
         assertThat(wire().asked).hasSize(PeerLink.MAX_IN_FLIGHT);
@@ -90,8 +90,8 @@ class PeerConnectionTest {
 
     @Test
     void aSilentPeerIsClosedAndTheOthersOfItsConnectionFailToo() {
-        CompletableFuture<PeerAnswer> slow = ask(100);
-        CompletableFuture<PeerAnswer> behind = ask(5_000);
+        CompletableFuture<PeerResponse> slow = ask(100);
+        CompletableFuture<PeerResponse> behind = ask(5_000);
         ScriptedWire first = wire();
         first.acceptWith(SERVED);
         RequestHeader late = first.asked.getFirst();
@@ -105,7 +105,7 @@ class PeerConnectionTest {
         assertThat(first.closed).isTrue();
         assertThat(reasons).containsExactly(Reason.TIMED_OUT);
         // When an answer comes after all, and the next request is under way.
-        CompletableFuture<PeerAnswer> next = ask(5_000);
+        CompletableFuture<PeerResponse> next = ask(5_000);
         time.advance(PeerLink.MIN_BACKOFF_MS);
         wire().acceptWith(SERVED);
         first.answer(late, named("late"));
@@ -120,13 +120,13 @@ class PeerConnectionTest {
     @Test
     void aRenewedConnectionIsReplacedWithoutAGapOrAFailedRequest() {
         // Given
-        CompletableFuture<PeerAnswer> before = ask(5_000);
+        CompletableFuture<PeerResponse> before = ask(5_000);
         ScriptedWire old = wire();
         old.acceptWith(SERVED);
 
         // When
         link.renew();
-        CompletableFuture<PeerAnswer> after = ask(5_000);
+        CompletableFuture<PeerResponse> after = ask(5_000);
 
         // Then what was sent is answered first
         assertThat(dialer.opened).hasSize(1);
@@ -149,7 +149,7 @@ class PeerConnectionTest {
         for (int i = 0; i < PeerLink.MAX_IN_FLIGHT; i++) {
             var _ = ask(5_000);
         }
-        CompletableFuture<PeerAnswer> waiting = ask(50);
+        CompletableFuture<PeerResponse> waiting = ask(50);
         wire().acceptWith(SERVED);
         time.advance(50);
         assertThat(waiting).isCompletedExceptionally();
@@ -162,7 +162,7 @@ class PeerConnectionTest {
     void refusedConnectionsAreTriedAfterGrowingPauses() {
         List<Long> dialledAtMs = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
-            CompletableFuture<PeerAnswer> lost = ask(10_000);
+            CompletableFuture<PeerResponse> lost = ask(10_000);
             int before = dialer.opened.size();
             while (dialer.opened.size() < (i + 1)) time.advance(1);
             assertThat(dialer.opened.size() - before).isLessThanOrEqualTo(1);
@@ -179,12 +179,12 @@ class PeerConnectionTest {
 
     @Test
     void aConnectionThatWorkedIsFollowedAtOnceAndKeepsWhatWaits() {
-        CompletableFuture<PeerAnswer> first = ask(5_000);
+        CompletableFuture<PeerResponse> first = ask(5_000);
         wire().acceptWith(SERVED);
         wire().answerNext(named("first"));
-        List<CompletableFuture<PeerAnswer>> sent = new ArrayList<>();
+        List<CompletableFuture<PeerResponse>> sent = new ArrayList<>();
         for (int i = 0; i < PeerLink.MAX_IN_FLIGHT; i++) sent.add(ask(5_000));
-        CompletableFuture<PeerAnswer> waiting = ask(5_000);
+        CompletableFuture<PeerResponse> waiting = ask(5_000);
         // When
         wire().end(new IOException("Connection reset"));
         // Then
@@ -212,7 +212,7 @@ class PeerConnectionTest {
 
     @Test
     void aPeerThatAcceptsAndSaysNothingIsTimedOut() {
-        CompletableFuture<PeerAnswer> lost = ask(10_000);
+        CompletableFuture<PeerResponse> lost = ask(10_000);
         wire().accept();
         time.advance(PeerLink.OPEN_TIMEOUT_MS);
         assertThat(lost).isCompletedExceptionally();
@@ -232,7 +232,7 @@ class PeerConnectionTest {
 
     @Test
     void anAnswerWithRecordsKeepsItsFrameUntilItIsReleased() {
-        CompletableFuture<PeerAnswer> fetched = link.send(
+        CompletableFuture<PeerResponse> fetched = link.send(
                         FetchRequest.Builder.forReplica((short) 18, 1, 5, 500, 1, new java.util.HashMap<>()), 5_000)
                 .toCompletableFuture();
         time.settle();
@@ -246,7 +246,7 @@ class PeerConnectionTest {
 
     @Test
     void anAnswerToAnotherRequestEndsTheConnection() {
-        CompletableFuture<PeerAnswer> asked = ask(5_000);
+        CompletableFuture<PeerResponse> asked = ask(5_000);
         wire().acceptWith(SERVED);
         RequestHeader header = wire().asked.getFirst();
         wire().answer(
@@ -261,7 +261,7 @@ class PeerConnectionTest {
     void aHeartbeatConnectionThatTimedOutStaysOpenUntilAnotherHasBroughtAResponse() {
         // Given
         link = link(true);
-        CompletableFuture<PeerAnswer> late = ask(1_000);
+        CompletableFuture<PeerResponse> late = ask(1_000);
         ScriptedWire first = wire();
         first.acceptWith(SERVED);
 

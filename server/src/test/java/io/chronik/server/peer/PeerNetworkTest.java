@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
+import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.SilenceClock;
+import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.listener.KafkaListener;
 import io.chronik.server.net.listener.ListenerSecurity;
-import io.chronik.server.net.listener.Network;
-import io.chronik.server.net.tls.OutgoingTls;
+import io.chronik.server.net.listener.SocketServer;
+import io.chronik.server.net.tls.OutboundTls;
 import io.chronik.server.net.transport.EventLoops;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import io.chronik.server.peer.PeerConnection.Reason;
 import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.net.InetAddress;
@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 class PeerNetworkTest {
     private final EventLoops loops = EventLoops.start(2);
     private final Map<Integer, HostPort> addresses = new ConcurrentHashMap<>();
-    private final List<Network> servers = new ArrayList<>();
+    private final List<SocketServer> servers = new ArrayList<>();
     private final NettyPeerNetwork peers = new NettyPeerNetwork(
             1,
             loops,
@@ -54,8 +54,8 @@ class PeerNetworkTest {
             Runnable::run,
             node -> Optional.ofNullable(addresses.get(node)),
             () -> Optional.of("cluster"),
-            OutgoingTls.NONE,
-            SilenceClock.realTime());
+            OutboundTls.NONE,
+            LoadAwareClock.realTime());
 
     @AfterEach
     void close() {
@@ -64,10 +64,10 @@ class PeerNetworkTest {
         loops.close();
     }
 
-    private Network serve(int node, java.util.function.Consumer<ClientRequest> handler) throws Exception {
-        Network server = new Network(loops, NetSettings.defaults(), NetListener.NONE);
+    private SocketServer serve(int node, java.util.function.Consumer<ClientRequest> handler) throws Exception {
+        SocketServer server = new SocketServer(loops, NetworkSettings.defaults(), NetworkMeter.NONE);
         servers.add(server);
-        Apis apis = new Apis.Builder(Guard.OPEN)
+        Apis apis = new Apis.Builder(RequestInterceptor.OPEN)
                 .add(ApiKeys.DESCRIBE_CLUSTER, handler::accept)
                 .build(new ApiVersionsHandler.Identity("cluster", node, () -> 0));
         KafkaListener listener = server.listen(
@@ -88,7 +88,7 @@ class PeerNetworkTest {
         request.reply(new DescribeClusterResponse(new DescribeClusterResponseData().setClusterId("cluster")));
     }
 
-    private static PeerAnswer await(CompletionStage<PeerAnswer> answer) {
+    private static PeerResponse await(CompletionStage<PeerResponse> answer) {
         return answer.toCompletableFuture().orTimeout(5, TimeUnit.SECONDS).join();
     }
 
@@ -96,7 +96,7 @@ class PeerNetworkTest {
     void aRequestIsAnswered() throws Exception {
         serve(2, PeerNetworkTest::answer);
         int port = addressOf(2).port();
-        PeerAnswer answer = await(peers.to(2, Purpose.CONTROLLER).send(describe(), 2_000));
+        PeerResponse answer = await(peers.to(2, Purpose.CONTROLLER).send(describe(), 2_000));
         assertThat(((DescribeClusterResponse) answer.body()).data().clusterId()).isEqualTo("cluster");
         for (String host : List.of("127.0.0.1", "localhost"))
             await(peers.to(new HostPort(host, port), Purpose.PROBE).send(describe(), 2_000));
@@ -106,10 +106,11 @@ class PeerNetworkTest {
     void purposesDoNotWaitForEachOther() throws Exception {
         LinkedBlockingQueue<ClientRequest> held = new LinkedBlockingQueue<>();
         serve(2, held::add);
-        CompletionStage<PeerAnswer> slow = peers.to(2, Purpose.REPLICA).send(describe(), 5_000);
+        CompletionStage<PeerResponse> slow = peers.to(2, Purpose.REPLICA).send(describe(), 5_000);
         ClientRequest first = held.take();
         // When
-        CompletionStage<PeerAnswer> heartbeat = peers.to(2, Purpose.CONTROLLER).send(describe(), 5_000);
+        CompletionStage<PeerResponse> heartbeat =
+                peers.to(2, Purpose.CONTROLLER).send(describe(), 5_000);
         answer(held.take());
         // Then
         await(heartbeat);
@@ -122,28 +123,28 @@ class PeerNetworkTest {
     void whoIsGoneIsToldFromWhoIsSilent() throws Exception {
         LinkedBlockingQueue<Reason> reasons = new LinkedBlockingQueue<>();
         LinkedBlockingQueue<ClientRequest> held = new LinkedBlockingQueue<>();
-        Network server = serve(2, held::add);
+        SocketServer server = serve(2, held::add);
         PeerConnection connection = peers.to(2, Purpose.RAFT);
         connection.onClosed(reasons::add);
         // When it does not answer
-        CompletionStage<PeerAnswer> silent = connection.send(describe(), 100);
+        CompletionStage<PeerResponse> silent = connection.send(describe(), 100);
         assertThatThrownBy(() -> await(silent)).hasCauseInstanceOf(TimeoutException.class);
         assertThat(reasons.take()).isEqualTo(Reason.TIMED_OUT);
         // When it closes, then is gone
-        CompletionStage<PeerAnswer> lost = connection.send(describe(), 5_000);
+        CompletionStage<PeerResponse> lost = connection.send(describe(), 5_000);
         held.take();
         held.take();
         server.close(0);
         assertThatThrownBy(() -> await(lost)).hasCauseInstanceOf(DisconnectException.class);
         assertThat(reasons.take()).isEqualTo(Reason.CLOSED_BY_PEER);
-        CompletionStage<PeerAnswer> refused = connection.send(describe(), 5_000);
+        CompletionStage<PeerResponse> refused = connection.send(describe(), 5_000);
         assertThatThrownBy(() -> await(refused)).hasCauseInstanceOf(DisconnectException.class);
         assertThat(reasons.take()).isEqualTo(Reason.REFUSED);
     }
 
     @Test
     void itFollowsTheNodeToANewAddress() throws Exception {
-        Network before = serve(2, PeerNetworkTest::answer);
+        SocketServer before = serve(2, PeerNetworkTest::answer);
         PeerConnection connection = peers.to(2, Purpose.CONTROLLER);
         await(connection.send(describe(), 2_000));
         before.close(0);
@@ -165,7 +166,7 @@ class PeerNetworkTest {
     @Test
     void whatThePeerDoesNotServeIsNotSent() throws Exception {
         serve(2, PeerNetworkTest::answer);
-        CompletionStage<PeerAnswer> refused =
+        CompletionStage<PeerResponse> refused =
                 peers.to(2, Purpose.CONTROLLER).send(MetadataRequest.Builder.allTopics(), 2_000);
         assertThatThrownBy(() -> await(refused))
                 .isInstanceOf(CompletionException.class)

@@ -3,7 +3,7 @@ package io.chronik.server.peer;
 import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.net.transport.Dialer;
-import io.chronik.server.net.transport.Wire;
+import io.chronik.server.net.transport.OutboundConnection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class ScriptedDialer implements Dialer {
     }
 
     @Override
-    public Wire open(HostPort address, int maxFrameBytes, Wire.Events events) {
+    public OutboundConnection open(HostPort address, int maxFrameBytes, OutboundConnection.Events events) {
         ScriptedWire wire = new ScriptedWire(events);
         opened.add(wire);
         dialled.add(address);
@@ -52,7 +52,7 @@ final class ScriptedDialer implements Dialer {
     }
 
     /// One connection, from both ends.
-    final class ScriptedWire implements Wire {
+    final class ScriptedWire implements OutboundConnection {
         private final Events events;
         final List<RequestHeader> asked = new ArrayList<>();
         boolean closed;

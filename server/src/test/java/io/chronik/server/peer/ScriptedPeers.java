@@ -2,7 +2,7 @@ package io.chronik.server.peer;
 
 import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,9 +38,9 @@ public final class ScriptedPeers implements PeerNetwork {
     @Override
     public void close() {}
 
-    public record Asked(AbstractRequest request, CompletableFuture<PeerAnswer> answer, long atMs, Runnable release) {
+    public record Asked(AbstractRequest request, CompletableFuture<PeerResponse> answer, long atMs, Runnable release) {
         public void reply(AbstractResponse response) {
-            answer.complete(new PeerAnswer(response, release));
+            answer.complete(new PeerResponse(response, release));
         }
     }
 
@@ -53,9 +53,9 @@ public final class ScriptedPeers implements PeerNetwork {
         private final List<Consumer<Reason>> told = new ArrayList<>();
 
         @Override
-        public CompletionStage<PeerAnswer> send(
+        public CompletionStage<PeerResponse> send(
                 AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs) {
-            CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
+            CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
             asked.add(new Asked(request.build(), answer, lane.nowMs(), () -> released++));
             askedAtMs.add(lane.nowMs());
             lane.after(timeoutMs, () -> answer.completeExceptionally(new TimeoutException("silent")));

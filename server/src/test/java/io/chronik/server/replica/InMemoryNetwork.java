@@ -84,7 +84,7 @@ final class InMemoryNetwork {
         }
     }
 
-    private record Call(RecordedRequest request, CompletableFuture<PeerConnection.PeerAnswer> answer) {}
+    private record Call(RecordedRequest request, CompletableFuture<PeerConnection.PeerResponse> answer) {}
 
     /// One node's connection to another. Its state is touched on the wires only.
     private final class Wire implements PeerConnection {
@@ -99,9 +99,9 @@ final class InMemoryNetwork {
         }
 
         @Override
-        public CompletionStage<PeerAnswer> send(
+        public CompletionStage<PeerResponse> send(
                 AbstractRequest.Builder<? extends AbstractRequest> builder, int timeoutMs) {
-            CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
+            CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
             AbstractRequest sent = builder.build(builder.latestAllowedVersion());
             AbstractRequest received = RecordedRequest.received(sent.apiKey(), sent.version(), sent.data());
             requests.incrementAndGet();
@@ -109,7 +109,7 @@ final class InMemoryNetwork {
             return answer;
         }
 
-        private void arrive(AbstractRequest body, CompletableFuture<PeerAnswer> answer) {
+        private void arrive(AbstractRequest body, CompletableFuture<PeerResponse> answer) {
             ApiHandler handler = handlers.get(to);
             if (handler == null || cutOff.contains(from) || cutOff.contains(to)) {
                 answer.completeExceptionally(new DisconnectException());
@@ -144,7 +144,7 @@ final class InMemoryNetwork {
         }
     }
 
-    private PeerConnection.PeerAnswer overTheWire(RecordedRequest answered) {
+    private PeerConnection.PeerResponse overTheWire(RecordedRequest answered) {
         AbstractRequest request = answered.body();
         AbstractResponse reply = answered.answer().join();
         ByteBuffer frame = MessageUtil.toByteBufferAccessor(reply.data(), request.version())
@@ -152,7 +152,7 @@ final class InMemoryNetwork {
         framesHeld.incrementAndGet();
         AtomicBoolean released = new AtomicBoolean();
         var body = AbstractResponse.parseResponse(request.apiKey(), new ByteBufferAccessor(frame), request.version());
-        return new PeerConnection.PeerAnswer(body, () -> {
+        return new PeerConnection.PeerResponse(body, () -> {
             if (!released.compareAndSet(false, true)) {
                 releasedTwice.incrementAndGet();
                 return;

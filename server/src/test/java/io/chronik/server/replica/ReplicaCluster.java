@@ -16,7 +16,7 @@ import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.controller.ControllerChannel;
-import io.chronik.server.lane.Strands;
+import io.chronik.server.lane.Lanes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,7 +51,7 @@ final class ReplicaCluster implements AutoCloseable {
     static final int NODES = 3;
 
     final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    final Strands strands = new Strands((lane, failure) -> failures.add(new AssertionError(lane, failure)));
+    final Lanes strands = new Lanes((lane, failure) -> failures.add(new AssertionError(lane, failure)));
     final InMemoryNetwork network = new InMemoryNetwork(strands.lane("network")::execute);
     final Map<Integer, Node> nodes = new TreeMap<>();
     private final Map<TopicIdPartition, Assignment> assignments = new ConcurrentHashMap<>();

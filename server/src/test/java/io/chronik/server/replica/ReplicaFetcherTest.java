@@ -62,14 +62,14 @@ class ReplicaFetcherTest {
     /// Answers when the test says so.
     private static final class Leader implements PeerConnection {
         private final List<FetchRequestData> requests = new ArrayList<>();
-        private final List<CompletableFuture<PeerAnswer>> answers = new ArrayList<>();
+        private final List<CompletableFuture<PeerResponse>> answers = new ArrayList<>();
         private int released;
 
         @Override
-        public CompletionStage<PeerAnswer> send(
+        public CompletionStage<PeerResponse> send(
                 AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs) {
             requests.add(((FetchRequest) request.build(request.latestAllowedVersion())).data());
-            CompletableFuture<PeerAnswer> answer = new CompletableFuture<>();
+            CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
             answers.add(answer);
             return answer;
         }
@@ -79,7 +79,7 @@ class ReplicaFetcherTest {
 
         void answer(int request, FetchResponseData data) {
             answers.get(request)
-                    .complete(new PeerAnswer(FetchResponse.of(data.setSessionId(SESSION)), () -> released++));
+                    .complete(new PeerResponse(FetchResponse.of(data.setSessionId(SESSION)), () -> released++));
         }
 
         void disconnect(int request) {

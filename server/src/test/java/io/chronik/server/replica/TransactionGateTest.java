@@ -8,8 +8,8 @@ import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.ErrorMapping;
-import io.chronik.server.api.records.TransactionGate;
-import io.chronik.server.api.records.TransactionGate.Writer;
+import io.chronik.server.api.records.TransactionVerifier;
+import io.chronik.server.api.records.TransactionVerifier.Writer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -39,13 +39,13 @@ class TransactionGateTest {
     private OneNode node;
     private Partition partition;
     private final Coordinator coordinator = new Coordinator();
-    private final TransactionGate gate = new TransactionGate(coordinator);
+    private final TransactionVerifier gate = new TransactionVerifier(coordinator);
 
     /// What became of each write, in the order in which that was known.
     private final List<String> answers = new ArrayList<>();
 
     /// Answers when the test says so.
-    private static final class Coordinator implements TransactionGate.Coordinators {
+    private static final class Coordinator implements TransactionVerifier.Coordinators {
         private record Question(
                 Set<TopicPartition> partitions, CompletableFuture<Map<TopicPartition, Errors>> answer) {}
 

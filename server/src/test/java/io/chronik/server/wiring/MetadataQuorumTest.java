@@ -15,8 +15,8 @@ import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.TestLane;
-import io.chronik.server.quorum.directory.DataDirectoryRefused;
 import io.chronik.server.quorum.directory.MetadataDirectory;
+import io.chronik.server.quorum.directory.UnusableDataDirectory;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ class MetadataQuorumTest {
             }
 
             // When
-            node.controller().ask(ControllerRequests.CREATE_TOPICS, request).join();
+            node.controller().submit(ControllerRequests.CREATE_TOPICS, request).join();
 
             // Then
             assertThat(node.image().topicsByName()).hasSize(1_200);
@@ -234,7 +234,7 @@ class MetadataQuorumTest {
 
         // Then
         assertThatThrownBy(() -> directory.open(2, "another", SETTINGS))
-                .isInstanceOf(DataDirectoryRefused.class)
+                .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("belongs to node 1, not to node 2");
         assertThat(tree(dataDir)).isEqualTo(before);
     }
@@ -317,14 +317,14 @@ class MetadataQuorumTest {
                     .setBrokerId(1)
                     .setBrokerEpoch(image().node(1).orElseThrow().epoch());
             return controller()
-                    .ask(ControllerRequests.ALLOCATE_PRODUCER_IDS, request)
+                    .submit(ControllerRequests.ALLOCATE_PRODUCER_IDS, request)
                     .join();
         }
 
         /// Nothing to decide, so the answer comes with the leader.
         void awaitLeader() {
             controller()
-                    .ask(ControllerRequests.CREATE_TOPICS, new CreateTopicsRequestData())
+                    .submit(ControllerRequests.CREATE_TOPICS, new CreateTopicsRequestData())
                     .join();
         }
 
@@ -335,12 +335,14 @@ class MetadataQuorumTest {
                             .setName(name)
                             .setNumPartitions(partitions)
                             .setReplicationFactor((short) -1));
-            return controller().ask(ControllerRequests.CREATE_TOPICS, request);
+            return controller().submit(ControllerRequests.CREATE_TOPICS, request);
         }
 
         void delete(String name) {
             controller()
-                    .ask(ControllerRequests.DELETE_TOPICS, new DeleteTopicsRequestData().setTopicNames(List.of(name)))
+                    .submit(
+                            ControllerRequests.DELETE_TOPICS,
+                            new DeleteTopicsRequestData().setTopicNames(List.of(name)))
                     .join();
         }
 
@@ -356,7 +358,7 @@ class MetadataQuorumTest {
             IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
             request.resources().add(resource);
             controller()
-                    .ask(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request)
+                    .submit(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request)
                     .join();
         }
 

@@ -60,7 +60,7 @@ public final class Operator {
                                 .setPartitionIndex(cluster.topics().number(partition))
                                 .setReplicas(replicas))));
         request.setAllowReplicationFactorChange(true);
-        ask(controller -> controller.ask(ControllerRequests.ALTER_PARTITION_REASSIGNMENTS, request));
+        ask(controller -> controller.submit(ControllerRequests.ALTER_PARTITION_REASSIGNMENTS, request));
     }
 
     public void electPreferred(int partition) {
@@ -69,7 +69,7 @@ public final class Operator {
                 .add(new TopicPartitions()
                         .setTopic(cluster.topics().name(partition))
                         .setPartitions(List.of(cluster.topics().number(partition))));
-        ask(controller -> controller.ask(ControllerRequests.ELECT_LEADERS, request));
+        ask(controller -> controller.submit(ControllerRequests.ELECT_LEADERS, request));
     }
 
     /// Segments become a little longer.
@@ -85,6 +85,6 @@ public final class Operator {
                         .setConfigOperation(AlterConfigOp.OpType.SET.id())
                         .setValue(value));
         request.resources().add(topic);
-        ask(controller -> controller.ask(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request));
+        ask(controller -> controller.submit(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request));
     }
 }

@@ -130,7 +130,7 @@ final class Mutants {
                         List.of()),
                 mutant(
                         "a new process stands where the one before stood",
-                        "Membership",
+                        "NodeLifecycle",
                         "NodeImage.State.FENCED, (elections, nodeId) -> elections.onRegistered(nodeId, heard));",
                         "NodeImage.State.ACTIVE, (elections, nodeId) -> List.of());"),
                 mutant(

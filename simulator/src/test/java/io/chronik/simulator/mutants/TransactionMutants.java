@@ -81,7 +81,7 @@ final class TransactionMutants {
                     "TransactionResult.ABORT,"),
             mutant(
                     "a partition lets in what the coordinator has refused",
-                    "TransactionGate",
+                    "TransactionVerifier",
                     "? errors.getOrDefault(partition.id().topicPartition(), Errors.UNKNOWN_SERVER_ERROR)",
                     "? Errors.NONE"),
             // ---- The log ----

@@ -1,6 +1,6 @@
 package io.chronik.server.net.listener;
 
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.frame.FrameReader;
 import io.chronik.server.net.frame.FrameReader.Frame;
 import io.chronik.server.net.frame.MemoryBudget;
@@ -44,8 +44,8 @@ public class FrameBenchmark {
 
     private ByteBuf arrived = PooledByteBufAllocator.DEFAULT.directBuffer();
     private final FrameReader frames = new FrameReader(
-            NetSettings.defaults(),
-            new MemoryBudget(NetSettings.defaults().requestMemoryBytes()),
+            NetworkSettings.defaults(),
+            new MemoryBudget(NetworkSettings.defaults().requestMemoryBytes()),
             PooledByteBufAllocator.DEFAULT);
 
     @Setup

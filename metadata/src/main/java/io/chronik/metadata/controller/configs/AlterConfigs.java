@@ -6,7 +6,7 @@ import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.metadata.controller.configs.ConfigMessages.Wanted;
+import io.chronik.metadata.controller.configs.ConfigMessages.ResourceChanges;
 import io.chronik.metadata.memory.MemoryLimits;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,16 +52,16 @@ public final class AlterConfigs {
             ConfigCatalog catalog) {
         ConfigAlteration alteration = new ConfigAlteration(image, settings, catalog);
         AlterConfigs decision = new AlterConfigs(alteration);
-        List<Wanted> all = messages.wanted(request);
+        List<ResourceChanges> all = messages.changes(request);
         Set<ConfigResource> repeated = ConfigMessages.repeated(all);
-        A answer = messages.answer();
-        for (Wanted wanted : all) {
+        A answer = messages.newResponse();
+        for (ResourceChanges wanted : all) {
             messages.add(answer, wanted, decision.alter(wanted, repeated.contains(wanted.resource())));
         }
         return new Decision<>(messages.validateOnly(request) ? List.of() : alteration.commands(), answer);
     }
 
-    private ApiError alter(Wanted wanted, boolean repeated) {
+    private ApiError alter(ResourceChanges wanted, boolean repeated) {
         try {
             if (repeated) throw new InvalidRequestException("Each resource must appear at most once.");
             checkKeys(wanted.changes());

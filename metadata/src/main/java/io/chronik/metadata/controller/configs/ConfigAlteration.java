@@ -124,7 +124,7 @@ public final class ConfigAlteration {
         boolean ofNode = resource.type() == ConfigResource.Type.BROKER
                 && !resource.name().isEmpty();
         if (ofNode && name.equals(MemoryLimits.NODE_HEAP) && MemoryLimits.isHeap(value)) return;
-        Optional<String> problem = ConfigCheck.problem(catalog, resource.type(), name, value);
+        Optional<String> problem = ConfigValueCheck.problem(catalog, resource.type(), name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
     }
 

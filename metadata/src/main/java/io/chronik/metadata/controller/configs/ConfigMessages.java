@@ -13,8 +13,8 @@ import org.apache.kafka.common.requests.ApiError;
 /// The two requests that alter settings, AlterConfigs (KIP-133) and IncrementalAlterConfigs (KIP-339), seen as one.
 public interface ConfigMessages<Q extends ApiMessage, A extends ApiMessage> {
     /// What is wanted of one resource. `replaceAll`: what `changes` do not name goes back to its default.
-    record Wanted(byte type, String name, List<ConfigChange> changes, boolean replaceAll) {
-        public Wanted {
+    record ResourceChanges(byte type, String name, List<ConfigChange> changes, boolean replaceAll) {
+        public ResourceChanges {
             changes = List.copyOf(changes);
         }
 
@@ -24,7 +24,7 @@ public interface ConfigMessages<Q extends ApiMessage, A extends ApiMessage> {
         }
     }
 
-    List<Wanted> wanted(Q request);
+    List<ResourceChanges> changes(Q request);
 
     boolean validateOnly(Q request);
 
@@ -32,15 +32,15 @@ public interface ConfigMessages<Q extends ApiMessage, A extends ApiMessage> {
     Q only(Q request, BitSet places);
 
     /// An answer to which [#add] adds.
-    A answer();
+    A newResponse();
 
-    void add(A answer, Wanted wanted, ApiError error);
+    void add(A answer, ResourceChanges wanted, ApiError error);
 
     /// Those that a request names more than once, of which each is refused.
-    static Set<ConfigResource> repeated(List<Wanted> wanted) {
+    static Set<ConfigResource> repeated(List<ResourceChanges> wanted) {
         Set<ConfigResource> seen = new HashSet<>();
         return wanted.stream()
-                .map(Wanted::resource)
+                .map(ResourceChanges::resource)
                 .filter(resource -> !seen.add(resource))
                 .collect(Collectors.toSet());
     }

@@ -13,9 +13,9 @@ import org.apache.kafka.common.requests.ApiError;
 final class IncrementalConfigMessages
         implements ConfigMessages<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData> {
     @Override
-    public List<Wanted> wanted(IncrementalAlterConfigsRequestData request) {
+    public List<ResourceChanges> changes(IncrementalAlterConfigsRequestData request) {
         return request.resources().stream()
-                .map(resource -> new Wanted(
+                .map(resource -> new ResourceChanges(
                         resource.resourceType(),
                         resource.resourceName(),
                         resource.configs().stream()
@@ -43,12 +43,12 @@ final class IncrementalConfigMessages
     }
 
     @Override
-    public IncrementalAlterConfigsResponseData answer() {
+    public IncrementalAlterConfigsResponseData newResponse() {
         return new IncrementalAlterConfigsResponseData();
     }
 
     @Override
-    public void add(IncrementalAlterConfigsResponseData answer, Wanted wanted, ApiError error) {
+    public void add(IncrementalAlterConfigsResponseData answer, ResourceChanges wanted, ApiError error) {
         answer.responses()
                 .add(new AlterConfigsResourceResponse()
                         .setResourceType(wanted.type())

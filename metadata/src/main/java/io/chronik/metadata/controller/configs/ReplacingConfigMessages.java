@@ -12,9 +12,9 @@ import org.apache.kafka.common.requests.ApiError;
 
 final class ReplacingConfigMessages implements ConfigMessages<AlterConfigsRequestData, AlterConfigsResponseData> {
     @Override
-    public List<Wanted> wanted(AlterConfigsRequestData request) {
+    public List<ResourceChanges> changes(AlterConfigsRequestData request) {
         return request.resources().stream()
-                .map(resource -> new Wanted(
+                .map(resource -> new ResourceChanges(
                         resource.resourceType(),
                         resource.resourceName(),
                         resource.configs().stream()
@@ -40,12 +40,12 @@ final class ReplacingConfigMessages implements ConfigMessages<AlterConfigsReques
     }
 
     @Override
-    public AlterConfigsResponseData answer() {
+    public AlterConfigsResponseData newResponse() {
         return new AlterConfigsResponseData();
     }
 
     @Override
-    public void add(AlterConfigsResponseData answer, Wanted wanted, ApiError error) {
+    public void add(AlterConfigsResponseData answer, ResourceChanges wanted, ApiError error) {
         answer.responses()
                 .add(new AlterConfigsResourceResponse()
                         .setResourceType(wanted.type())

@@ -2,7 +2,7 @@ package io.chronik.metadata.controller.nodes;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.controller.Decision;
 import java.util.ArrayList;
@@ -26,10 +26,10 @@ public final class FeatureUpdates {
     public static final String TRANSACTIONS = "transaction.version";
 
     /// metadata.version and kraft.version are the levels of Kafka 4.4, for tools that show them. What is written in the
-    /// metadata goes by our own, see [MetadataLevels].
+    /// metadata goes by our own, see [MetadataVersions].
     public static final Map<String, Range> SUPPORTED = Map.of(
-            MetadataLevels.FEATURE,
-            range(MetadataLevels.OF_THIS_RELEASE),
+            MetadataVersions.FEATURE,
+            range(MetadataVersions.OF_THIS_RELEASE),
             "group.version",
             new Range((short) 0, (short) 1, (short) 1),
             "kraft.version",
@@ -41,8 +41,8 @@ public final class FeatureUpdates {
 
     private FeatureUpdates() {}
 
-    private static Range range(MetadataLevels levels) {
-        return new Range(levels.known().oldest(), levels.known().newest(), MetadataLevels.FIRST);
+    private static Range range(MetadataVersions levels) {
+        return new Range(levels.supported().oldest(), levels.supported().newest(), MetadataVersions.FIRST);
     }
 
     /// The level in force.
@@ -54,12 +54,12 @@ public final class FeatureUpdates {
     }
 
     public static Decision<UpdateFeaturesResponseData> decide(UpdateFeaturesRequestData request, ClusterImage image) {
-        return decide(request, image, MetadataLevels.OF_THIS_RELEASE);
+        return decide(request, image, MetadataVersions.OF_THIS_RELEASE);
     }
 
     /// `levels`: those that this node can write.
     public static Decision<UpdateFeaturesResponseData> decide(
-            UpdateFeaturesRequestData request, ClusterImage image, MetadataLevels levels) {
+            UpdateFeaturesRequestData request, ClusterImage image, MetadataVersions levels) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
         List<Command> commands = new ArrayList<>();
         ApiError first = ApiError.NONE;
@@ -83,8 +83,8 @@ public final class FeatureUpdates {
         return new Decision<>(request.validateOnly() ? List.of() : commands, response);
     }
 
-    private static ApiError check(FeatureUpdateKey update, ClusterImage image, MetadataLevels levels) {
-        boolean ofMetadata = update.feature().equals(MetadataLevels.FEATURE);
+    private static ApiError check(FeatureUpdateKey update, ClusterImage image, MetadataVersions levels) {
+        boolean ofMetadata = update.feature().equals(MetadataVersions.FEATURE);
         Range range = ofMetadata ? range(levels) : SUPPORTED.get(update.feature());
         short level = update.maxVersionLevel();
         if (range == null) {
@@ -113,12 +113,12 @@ public final class FeatureUpdates {
     /// it stays in the log.
     private static ApiError checkNodes(short level, short present, ClusterImage image) {
         if (level < present) {
-            return invalid("Feature " + MetadataLevels.FEATURE + " is at level " + present + " and can't go down.");
+            return invalid("Feature " + MetadataVersions.FEATURE + " is at level " + present + " and can't go down.");
         }
         for (NodeImage node : new TreeMap<>(image.nodes()).values()) {
-            if (!node.levels().contains(level)) {
-                return invalid("Node " + node.id() + " knows " + node.levels() + " of feature " + MetadataLevels.FEATURE
-                        + ".");
+            if (!node.metadataVersions().contains(level)) {
+                return invalid("Node " + node.id() + " knows " + node.metadataVersions() + " of feature "
+                        + MetadataVersions.FEATURE + ".");
             }
         }
         return ApiError.NONE;

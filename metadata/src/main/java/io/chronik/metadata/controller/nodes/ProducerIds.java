@@ -18,7 +18,7 @@ public final class ProducerIds {
     /// @throws StaleBrokerEpochException when it has registered anew
     public static Decision<AllocateProducerIdsResponseData> allocate(
             AllocateProducerIdsRequestData request, ClusterImage image) {
-        NodeImage node = Membership.checked(image, request.brokerId(), request.brokerEpoch());
+        NodeImage node = NodeLifecycle.checked(image, request.brokerId(), request.brokerEpoch());
         long firstId = image.nextProducerId();
         return new Decision<>(
                 List.of(new Command.AllocateProducerIds(node.id(), node.epoch(), Math.addExact(firstId, BLOCK_SIZE))),

@@ -2,7 +2,7 @@ package io.chronik.metadata.controller.security;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.memory.MemoryLimits;
@@ -60,7 +60,7 @@ public final class QuotaChanges {
     private void admit(ClusterImage image, MetadataAdmission admission) {
         commands.entrySet().removeIf(change -> {
             try {
-                MetadataLevels.OF_THIS_RELEASE.check(change.getValue(), image);
+                MetadataVersions.OF_THIS_RELEASE.check(change.getValue(), image);
                 admission.admitSecurity(List.of(change.getValue()));
                 return false;
             } catch (UnsupportedVersionException | PolicyViolationException refused) {

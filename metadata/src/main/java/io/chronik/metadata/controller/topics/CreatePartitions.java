@@ -32,10 +32,10 @@ public final class CreatePartitions {
     private final ClusterImage image;
     private final List<Command> commands = new ArrayList<>();
 
-    private final PartitionQuota quota;
+    private final PartitionMutationQuota quota;
     private final MetadataAdmission admission;
 
-    private CreatePartitions(ClusterImage image, PartitionQuota quota, MemoryLimits memory) {
+    private CreatePartitions(ClusterImage image, PartitionMutationQuota quota, MemoryLimits memory) {
         this.admission = new MetadataAdmission(image, memory);
         this.image = image;
         this.quota = quota;
@@ -44,12 +44,15 @@ public final class CreatePartitions {
     /// @throws PolicyViolationException when the topics would grow by too many partitions together
     public static Decision<CreatePartitionsResponseData> decide(
             CreatePartitionsRequestData request, ClusterImage image) {
-        return decide(request, image, PartitionQuota.NONE, MemoryLimits.NONE);
+        return decide(request, image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
     }
 
     /// The same, within the client's quota and the memory limit.
     public static Decision<CreatePartitionsResponseData> decide(
-            CreatePartitionsRequestData request, ClusterImage image, PartitionQuota quota, MemoryLimits memory) {
+            CreatePartitionsRequestData request,
+            ClusterImage image,
+            PartitionMutationQuota quota,
+            MemoryLimits memory) {
         if (additional(request, image) > CreateTopics.MAX_PARTITIONS_PER_REQUEST)
             throw new PolicyViolationException(
                     "More than " + CreateTopics.MAX_PARTITIONS_PER_REQUEST + " additional partitions in one request.");

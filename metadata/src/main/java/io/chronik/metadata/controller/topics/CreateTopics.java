@@ -10,7 +10,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveSetting;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
-import io.chronik.metadata.controller.configs.ConfigCheck;
+import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ public final class CreateTopics {
     private final ConfigCatalog catalog;
     private final Map<String, String> namesByCollision;
     private final List<Command> commands = new ArrayList<>();
-    private final PartitionQuota quota;
+    private final PartitionMutationQuota quota;
     private final MetadataAdmission admission;
     /// Topics with the same inputs share one list, or the response to a large request would take many megabytes.
     private final Map<ConfigInputs, List<CreatableTopicConfigs>> describedConfigs = new HashMap<>();
@@ -69,7 +69,8 @@ public final class CreateTopics {
     /// All that the effective configs of two topics can differ by.
     private record ConfigInputs(Map<String, String> own, int replicationFactor) {}
 
-    private CreateTopics(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, PartitionQuota quota) {
+    private CreateTopics(
+            ClusterImage image, ControllerSettings settings, ConfigCatalog catalog, PartitionMutationQuota quota) {
         this.image = image;
         this.quota = quota;
         this.admission = new MetadataAdmission(image, settings.memory());
@@ -87,7 +88,7 @@ public final class CreateTopics {
             ControllerSettings settings,
             ConfigCatalog catalog,
             TopicIds ids) {
-        return decide(request, image, settings, catalog, ids, PartitionQuota.NONE);
+        return decide(request, image, settings, catalog, ids, PartitionMutationQuota.NONE);
     }
 
     /// The same, for somebody who may not make as many partitions as he likes.
@@ -97,7 +98,7 @@ public final class CreateTopics {
             ControllerSettings settings,
             ConfigCatalog catalog,
             TopicIds ids,
-            PartitionQuota quota) {
+            PartitionMutationQuota quota) {
         return new CreateTopics(image, settings, catalog, quota).decide(request, ids);
     }
 
@@ -212,7 +213,7 @@ public final class CreateTopics {
     }
 
     private void checkConfig(String name, String value) {
-        Optional<String> problem = ConfigCheck.problem(catalog, ConfigResource.Type.TOPIC, name, value);
+        Optional<String> problem = ConfigValueCheck.problem(catalog, ConfigResource.Type.TOPIC, name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
     }
 

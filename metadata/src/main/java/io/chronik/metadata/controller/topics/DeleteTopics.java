@@ -28,21 +28,24 @@ public final class DeleteTopics {
     private final List<Command> commands = new ArrayList<>();
     private final Set<Uuid> deleted = new HashSet<>();
 
-    private final PartitionQuota quota;
+    private final PartitionMutationQuota quota;
 
-    private DeleteTopics(ClusterImage image, PartitionQuota quota) {
+    private DeleteTopics(ClusterImage image, PartitionMutationQuota quota) {
         this.image = image;
         this.quota = quota;
     }
 
     public static Decision<DeleteTopicsResponseData> decide(
             DeleteTopicsRequestData request, ClusterImage image, ControllerSettings settings) {
-        return decide(request, image, settings, PartitionQuota.NONE);
+        return decide(request, image, settings, PartitionMutationQuota.NONE);
     }
 
     /// The same, for somebody who may not remove as many partitions as he likes.
     public static Decision<DeleteTopicsResponseData> decide(
-            DeleteTopicsRequestData request, ClusterImage image, ControllerSettings settings, PartitionQuota quota) {
+            DeleteTopicsRequestData request,
+            ClusterImage image,
+            ControllerSettings settings,
+            PartitionMutationQuota quota) {
         List<DeleteTopicState> topics = new ArrayList<>(request.topics());
         request.topicNames().forEach(name -> topics.add(new DeleteTopicState().setName(name)));
         DeleteTopics decision = new DeleteTopics(image, quota);

@@ -106,7 +106,7 @@ class MovingReplicasTest {
                 next = InternalTopicGrowth.next(image, OFFSETS, 3, 20)) {
             image = joined(applied(image, next));
         }
-        LeaderBalance balance = new LeaderBalance();
+        PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
         List<Integer> before = leaders(image);
         balance.next(image, 1_000);
         ClusterImage balanced = applied(image, balance.next(image, 1_000));
@@ -154,7 +154,7 @@ class MovingReplicasTest {
     @Test
     void leadershipGoesBackWhenNothingHasChangedSinceTheLastLook() {
         // Given
-        LeaderBalance balance = new LeaderBalance();
+        PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
         ClusterImage image = image(null, null)
                 .apply(new Command.CreateTopic(
                         "orders",
@@ -178,7 +178,7 @@ class MovingReplicasTest {
     @Test
     void whoIsOutOfSyncOrFencedGetsNothingBack() {
         // Given
-        LeaderBalance balance = new LeaderBalance();
+        PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
         ClusterImage image = image(null, null, null)
                 .apply(new Command.FenceNode(3, 3))
                 .apply(new Command.CreateTopic(

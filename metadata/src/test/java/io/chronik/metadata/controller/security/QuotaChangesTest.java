@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.MetadataLevels;
+import io.chronik.metadata.MetadataVersions;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,7 @@ class QuotaChangesTest {
     private static final String REQUEST = "request_percentage";
 
     private ClusterImage image =
-            ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataLevels.FEATURE, MetadataLevels.SECURITY));
+            ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.SECURITY));
 
     /// `parts`: type, name, type, name…; no name is the default.
     private static ClientQuotaEntity entity(@Nullable String... parts) {

@@ -1,7 +1,7 @@
 package io.chronik.server.api.cluster;
 
 import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.Replies;
+import io.chronik.server.api.AsyncResponses;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
@@ -40,9 +40,9 @@ public final class ControllerHandlers {
     private <Q extends ApiMessage, A extends ApiMessage> ApiHandler handler(ControllerRequest<Q, A> what) {
         return request -> {
             short version = request.header().apiVersion();
-            Replies.reply(
+            AsyncResponses.reply(
                     request,
-                    metadata.ask(what, (Q) request.body().data()),
+                    metadata.submit(what, (Q) request.body().data()),
                     answer -> what.response().of(answer, version));
         };
     }

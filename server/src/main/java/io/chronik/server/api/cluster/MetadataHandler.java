@@ -33,9 +33,9 @@ public final class MetadataHandler implements ApiHandler {
 
     private final MetadataService metadata;
     private final AdvertisedAddress addresses;
-    private final TopicCreation creation;
+    private final AutoTopicCreator creation;
 
-    public MetadataHandler(MetadataService metadata, AdvertisedAddress addresses, TopicCreation creation) {
+    public MetadataHandler(MetadataService metadata, AdvertisedAddress addresses, AutoTopicCreator creation) {
         this.metadata = metadata;
         this.addresses = addresses;
         this.creation = creation;
@@ -44,7 +44,7 @@ public final class MetadataHandler implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         MetadataRequest body = (MetadataRequest) request.body();
-        AskedTopics asked = AskedTopics.of(body);
+        RequestedTopics asked = RequestedTopics.of(body);
         Set<String> toCreate = body.allowAutoTopicCreation() ? missing(asked) : Set.of();
         if (toCreate.isEmpty()) {
             answer(request, describe(asked));
@@ -56,7 +56,7 @@ public final class MetadataHandler implements ApiHandler {
                         .run());
     }
 
-    private List<MetadataResponseTopic> describe(AskedTopics asked, Set<String> rejected) {
+    private List<MetadataResponseTopic> describe(RequestedTopics asked, Set<String> rejected) {
         List<MetadataResponseTopic> topics = describe(asked);
         for (MetadataResponseTopic topic : topics) {
             if (rejected.contains(topic.name())) topic.setErrorCode(Errors.POLICY_VIOLATION.code());
@@ -64,8 +64,8 @@ public final class MetadataHandler implements ApiHandler {
         return topics;
     }
 
-    private Set<String> missing(AskedTopics asked) {
-        if (!creation.automatic() || !(asked instanceof AskedTopics.ByName(Set<String> wanted))) return Set.of();
+    private Set<String> missing(RequestedTopics asked) {
+        if (!creation.automatic() || !(asked instanceof RequestedTopics.ByName(Set<String> wanted))) return Set.of();
         ClusterImage image = metadata.image();
         Set<String> names = new LinkedHashSet<>();
         for (String name : wanted) {
@@ -75,17 +75,17 @@ public final class MetadataHandler implements ApiHandler {
         return names;
     }
 
-    private List<MetadataResponseTopic> describe(AskedTopics asked) {
+    private List<MetadataResponseTopic> describe(RequestedTopics asked) {
         ClusterImage image = metadata.image();
         return switch (asked) {
-            case AskedTopics.All() ->
+            case RequestedTopics.All() ->
                 image.topicsByName().values().stream().map(this::describe).toList();
-            case AskedTopics.ByName(Set<String> names) ->
+            case RequestedTopics.ByName(Set<String> names) ->
                 names.stream()
                         .map(name -> describe(image, name))
                         .sorted(EXISTING_FIRST)
                         .toList();
-            case AskedTopics.ById(Set<Uuid> ids) ->
+            case RequestedTopics.ById(Set<Uuid> ids) ->
                 ids.stream()
                         .map(id -> describe(image, id))
                         .sorted(EXISTING_FIRST.reversed())

@@ -2,10 +2,10 @@ package io.chronik.server.api.configs;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.configs.ConfigMessages;
-import io.chronik.metadata.controller.configs.ConfigMessages.Wanted;
+import io.chronik.metadata.controller.configs.ConfigMessages.ResourceChanges;
 import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.Replies;
-import io.chronik.server.config.validation.ConfigChangeCheck;
+import io.chronik.server.api.AsyncResponses;
+import io.chronik.server.config.validation.DynamicConfigValidator;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.net.ClientRequest;
@@ -26,14 +26,14 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
     private final ControllerRequest<Q, A> what;
     private final ConfigMessages<Q, A> messages;
     private final MetadataService metadata;
-    private final ConfigChangeCheck check;
+    private final DynamicConfigValidator check;
     private final int nodeId;
 
     AlterConfigsHandler(
             ControllerRequest<Q, A> what,
             ConfigMessages<Q, A> messages,
             MetadataService metadata,
-            ConfigChangeCheck check,
+            DynamicConfigValidator check,
             int nodeId) {
         this.what = what;
         this.messages = messages;
@@ -47,12 +47,12 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
     public void handle(ClientRequest request) {
         Q asked = (Q) request.body().data();
         ClusterImage image = metadata.image();
-        List<Wanted> all = messages.wanted(asked);
+        List<ResourceChanges> all = messages.changes(asked);
         Set<ConfigResource> repeated = ConfigMessages.repeated(all);
         List<Consumer<A>> answeredHere = new ArrayList<>();
         BitSet forController = new BitSet();
         int place = 0;
-        for (Wanted wanted : all) {
+        for (ResourceChanges wanted : all) {
             Optional<ApiError> answer = repeated.contains(wanted.resource())
                     ? ofRepeated(wanted)
                     : answerHere(image, wanted, messages.validateOnly(asked));
@@ -60,14 +60,14 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
             forController.set(place++, answer.isEmpty());
         }
         short version = request.header().apiVersion();
-        Replies.reply(request, metadata.ask(what, messages.only(asked, forController)), decided -> {
+        AsyncResponses.reply(request, metadata.submit(what, messages.only(asked, forController)), decided -> {
             answeredHere.forEach(told -> told.accept(decided));
             return what.response().of(decided, version);
         });
     }
 
     /// Empty when the controller answers.
-    private Optional<ApiError> answerHere(ClusterImage image, Wanted wanted, boolean validateOnly) {
+    private Optional<ApiError> answerHere(ClusterImage image, ResourceChanges wanted, boolean validateOnly) {
         ConfigResource resource = wanted.resource();
         if (resource.type() != ConfigResource.Type.BROKER_LOGGER)
             return check.problem(image, resource, wanted.changes(), wanted.replaceAll());
@@ -80,7 +80,7 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
     }
 
     /// The controller refuses what is there twice, all of it; but it knows no loggers.
-    private static Optional<ApiError> ofRepeated(Wanted wanted) {
+    private static Optional<ApiError> ofRepeated(ResourceChanges wanted) {
         return wanted.resource().type() == ConfigResource.Type.BROKER_LOGGER
                 ? Optional.of(new ApiError(Errors.INVALID_REQUEST, "Each resource must appear at most once."))
                 : Optional.empty();

@@ -5,7 +5,7 @@ import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.configs.ConfigMessages;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.validation.ConfigChangeCheck;
+import io.chronik.server.config.validation.DynamicConfigValidator;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
@@ -16,10 +16,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /// Settings seen and changed by clients: DescribeConfigs, AlterConfigs, IncrementalAlterConfigs, ListConfigResources.
 /// `own` are settings that the node makes itself. `workers` run descriptions, which can be thousands of settings long.
-public record ConfigApis(MetadataService metadata, NodeConfig config, OwnSettings own, Executor workers) {
+public record ConfigApis(MetadataService metadata, NodeConfig config, GeneratedSettings own, Executor workers) {
     public Map<ApiKeys, ApiHandler> handlers() {
         KafkaConfigCatalog catalog = new KafkaConfigCatalog();
-        ConfigChangeCheck check = new ConfigChangeCheck(catalog, config);
+        DynamicConfigValidator check = new DynamicConfigValidator(catalog, config);
         return Map.of(
                 ApiKeys.DESCRIBE_CONFIGS,
                 new DescribeConfigsHandler(metadata, catalog, config, own, workers),
@@ -32,7 +32,7 @@ public record ConfigApis(MetadataService metadata, NodeConfig config, OwnSetting
     }
 
     private <Q extends ApiMessage, A extends ApiMessage> ApiHandler alter(
-            ControllerRequest<Q, A> what, ConfigMessages<Q, A> messages, ConfigChangeCheck check) {
+            ControllerRequest<Q, A> what, ConfigMessages<Q, A> messages, DynamicConfigValidator check) {
         return new AlterConfigsHandler<>(what, messages, metadata, check, config.nodeId());
     }
 }

@@ -35,11 +35,15 @@ final class DescribeConfigsHandler implements ApiHandler {
     private final MetadataService metadata;
     private final KafkaConfigCatalog catalog;
     private final NodeConfig node;
-    private final OwnSettings own;
+    private final GeneratedSettings own;
     private final Executor workers;
 
     DescribeConfigsHandler(
-            MetadataService metadata, KafkaConfigCatalog catalog, NodeConfig node, OwnSettings own, Executor workers) {
+            MetadataService metadata,
+            KafkaConfigCatalog catalog,
+            NodeConfig node,
+            GeneratedSettings own,
+            Executor workers) {
         this.own = own;
         this.metadata = metadata;
         this.catalog = catalog;

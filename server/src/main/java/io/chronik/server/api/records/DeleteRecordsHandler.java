@@ -6,7 +6,7 @@ import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;
-import io.chronik.server.api.Replies;
+import io.chronik.server.api.AsyncResponses;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.TopicSettingsSource;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
             }
         });
         CompletableFuture<Void> all = CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new));
-        Replies.reply(request, all, _ -> new DeleteRecordsResponse(data));
+        AsyncResponses.reply(request, all, _ -> new DeleteRecordsResponse(data));
     }
 
     private CompletableFuture<Void> delete(
@@ -81,7 +81,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
                 workers.execute(() -> replica.lane().execute(() -> {
                     switch (replica.deleteRecordsBefore(asked.offset())) {
                         case Partition.DeleteRecordsResult.Deleted(long startOffset) ->
-                            new Waiting(replica, startOffset, slot, done).start(timeoutMs);
+                            new PendingDeletion(replica, startOffset, slot, done).start(timeoutMs);
                         case Partition.DeleteRecordsResult result -> {
                             fail(slot, errorOf(result));
                             done.complete(null);
@@ -112,14 +112,14 @@ public final class DeleteRecordsHandler implements ApiHandler {
     }
 
     /// One partition whose followers have not deleted yet. On the partition's lane.
-    private static final class Waiting implements HighWatermarkListener {
+    private static final class PendingDeletion implements HighWatermarkListener {
         private final Partition partition;
         private final long startOffset;
         private final DeleteRecordsPartitionResult slot;
         private final CompletableFuture<Void> done;
         private Lane.@Nullable Timer timer;
 
-        Waiting(
+        PendingDeletion(
                 Partition partition,
                 long startOffset,
                 DeleteRecordsPartitionResult slot,

@@ -54,10 +54,10 @@ public final class ProduceHandler implements ApiHandler {
 
     private final PartitionLookup lookup;
     private final LeaderHints leaders;
-    private final TransactionGate gate;
+    private final TransactionVerifier gate;
     private final ProduceMeter meter;
 
-    public ProduceHandler(PartitionLookup lookup, LeaderHints leaders, TransactionGate gate, ProduceMeter meter) {
+    public ProduceHandler(PartitionLookup lookup, LeaderHints leaders, TransactionVerifier gate, ProduceMeter meter) {
         this.lookup = lookup;
         this.leaders = leaders;
         this.gate = gate;
@@ -68,8 +68,8 @@ public final class ProduceHandler implements ApiHandler {
     public void handle(ClientRequest request) {
         ProduceRequestData data = ((ProduceRequest) request.body()).data();
         Optional<Acks> acks = Acks.of(data.acks());
-        Gathering gathering = new Gathering(request, data, acks.orElse(Acks.LEADER));
-        Set<TransactionGate.Writer> writers = writers(data);
+        PendingProduce gathering = new PendingProduce(request, data, acks.orElse(Acks.LEADER));
+        Set<TransactionVerifier.Writer> writers = writers(data);
         if (acks.isEmpty()) gathering.refuseAll(Errors.INVALID_REQUIRED_ACKS);
         else if (!writers.isEmpty() && data.transactionalId() == null) {
             gathering.refuseAll(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
@@ -78,14 +78,14 @@ public final class ProduceHandler implements ApiHandler {
     }
 
     /// Those who write in a transaction: one, when all is in order.
-    private static Set<TransactionGate.Writer> writers(ProduceRequestData data) {
-        Set<TransactionGate.Writer> writers = new HashSet<>(0);
+    private static Set<TransactionVerifier.Writer> writers(ProduceRequestData data) {
+        Set<TransactionVerifier.Writer> writers = new HashSet<>(0);
         for (TopicProduceData topic : data.topicData()) {
             for (PartitionProduceData partition : topic.partitionData()) {
                 if (!(partition.records() instanceof MemoryRecords records)) continue;
-                SentBatch batch = new SentBatch(records.buffer());
+                ProducedBatchHeader batch = new ProducedBatchHeader(records.buffer());
                 if (!batch.isTransactional()) continue;
-                writers.add(new TransactionGate.Writer(
+                writers.add(new TransactionVerifier.Writer(
                         Objects.requireNonNullElse(data.transactionalId(), ""),
                         batch.producerId(),
                         batch.producerEpoch()));
@@ -96,7 +96,7 @@ public final class ProduceHandler implements ApiHandler {
 
     /// One request on its way: a slot per partition, answered when all are filled. Slots are filled from the
     /// partitions' lanes, each exactly once; the counter publishes them to whoever fills the last.
-    private final class Gathering {
+    private final class PendingProduce {
         private final ClientRequest request;
         private final ProduceRequestData data;
         private final Acks acks;
@@ -109,7 +109,7 @@ public final class ProduceHandler implements ApiHandler {
         private volatile @Nullable RuntimeException failure;
         private ProduceResponse response = new ProduceResponse(new ProduceResponseData());
 
-        Gathering(ClientRequest request, ProduceRequestData data, Acks acks) {
+        PendingProduce(ClientRequest request, ProduceRequestData data, Acks acks) {
             this.request = request;
             this.data = data;
             this.acks = acks;
@@ -147,7 +147,7 @@ public final class ProduceHandler implements ApiHandler {
         }
 
         /// `writers` is empty when nothing is written in a transaction.
-        void appendAll(Set<TransactionGate.Writer> writers) {
+        void appendAll(Set<TransactionVerifier.Writer> writers) {
             if (missing.get() == 0) {
                 answer();
                 return;
@@ -159,7 +159,7 @@ public final class ProduceHandler implements ApiHandler {
                     append(topic, topic.partitionData().get(i), slots.get(i));
                 }
             }
-            for (TransactionGate.Writer writer : writers) gate.pass(writer, addsPartitions(), gated);
+            for (TransactionVerifier.Writer writer : writers) gate.pass(writer, addsPartitions(), gated);
         }
 
         /// Older producers have said before to which partitions they write.
@@ -179,7 +179,7 @@ public final class ProduceHandler implements ApiHandler {
                         onFilled();
                         return;
                     }
-                    SentBatch batch = new SentBatch(records.buffer());
+                    ProducedBatchHeader batch = new ProducedBatchHeader(records.buffer());
                     if (request.header().apiVersion() < FIRST_VERSION_WITH_ZSTD && batch.isZstd()) {
                         fail(slot, Errors.UNSUPPORTED_COMPRESSION_TYPE, "zstd needs version 7 of Produce.");
                         onFilled();

@@ -6,7 +6,7 @@ import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.configs.AlterConfigs;
-import io.chronik.metadata.controller.configs.ConfigMessages.Wanted;
+import io.chronik.metadata.controller.configs.ConfigMessages.ResourceChanges;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ChangeReader;
 import io.chronik.server.authorization.TopicLookup;
@@ -71,7 +71,7 @@ final class ClusterChanges implements ChangeReader {
         Map<ConfigResource, Short> errors = new HashMap<>();
         response.responses()
                 .forEach(one -> errors.put(resource(one.resourceType(), one.resourceName()), one.errorCode()));
-        return configs(AlterConfigs.REPLACING.wanted(request), errors);
+        return configs(AlterConfigs.REPLACING.changes(request), errors);
     }
 
     private static Stream<AdminChange> configs(
@@ -79,7 +79,7 @@ final class ClusterChanges implements ChangeReader {
         Map<ConfigResource, Short> errors = new HashMap<>();
         response.responses()
                 .forEach(one -> errors.put(resource(one.resourceType(), one.resourceName()), one.errorCode()));
-        return configs(AlterConfigs.INCREMENTAL.wanted(request), errors);
+        return configs(AlterConfigs.INCREMENTAL.changes(request), errors);
     }
 
     private static ConfigResource resource(byte type, String name) {
@@ -87,7 +87,7 @@ final class ClusterChanges implements ChangeReader {
     }
 
     /// AlterConfigs also resets the configs that it does not name, which gets a line of its own.
-    private static Stream<AdminChange> configs(List<Wanted> all, Map<ConfigResource, Short> errors) {
+    private static Stream<AdminChange> configs(List<ResourceChanges> all, Map<ConfigResource, Short> errors) {
         return all.stream().flatMap(wanted -> {
             ConfigResource resource = wanted.resource();
             short error = errors.getOrDefault(resource, Errors.UNKNOWN_SERVER_ERROR.code());

@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 /// Ignoring them would serve clients without a certificate, or nobody at all.
 ///
 /// @param settings all that were set, by name; changed in place
-record BitnamiSettings(Map<String, Setting> settings, List<String> notices) {
+record BitnamiSettings(Map<String, RawSetting> settings, List<String> notices) {
     private static final Pattern CLIENT_AUTH = Pattern.compile("KAFKA_TLS_(?:(\\w+)_)?CLIENT_AUTH");
     private static final String USERS = "client.users";
     private static final String PASSWORDS = "client.passwords";
 
     void translate(List<String> problems) {
-        for (Setting variable : List.copyOf(settings.values())) {
+        for (RawSetting variable : List.copyOf(settings.values())) {
             Matcher clientAuth = CLIENT_AUTH.matcher(variable.origin());
             if (!clientAuth.matches() || !variable.value().matches("required|requested|none")) continue;
             String prefix = clientAuth.group(1) == null ? "" : prefix(clientAuth.group(1));
@@ -29,14 +29,14 @@ record BitnamiSettings(Map<String, Setting> settings, List<String> notices) {
     }
 
     private void rename(String name, String... kafkaNames) {
-        Setting variable = settings.remove(name);
+        RawSetting variable = settings.remove(name);
         if (variable == null) return;
         for (String kafkaName : kafkaNames) set(kafkaName, variable.value(), variable);
     }
 
     private void users(List<String> problems) {
-        Setting users = settings.get(USERS);
-        Setting passwords = settings.get(PASSWORDS);
+        RawSetting users = settings.get(USERS);
+        RawSetting passwords = settings.get(PASSWORDS);
         List<String> listeners = saslListeners();
         if (users == null || passwords == null || listeners.isEmpty()) return;
         settings.remove(USERS);
@@ -59,7 +59,7 @@ record BitnamiSettings(Map<String, Setting> settings, List<String> notices) {
     }
 
     private List<String> saslListeners() {
-        Setting map = settings.get("listener.security.protocol.map");
+        RawSetting map = settings.get("listener.security.protocol.map");
         List<String> protocols =
                 ListValue.elements(map == null ? "" : map.value().toLowerCase(Locale.ROOT));
         return ListenerScope.of(settings).clients().stream()
@@ -72,8 +72,8 @@ record BitnamiSettings(Map<String, Setting> settings, List<String> notices) {
                 .toList();
     }
 
-    private void set(String name, String value, Setting variable) {
-        Setting before = settings.putIfAbsent(name, new Setting(name, value, variable.origin()));
+    private void set(String name, String value, RawSetting variable) {
+        RawSetting before = settings.putIfAbsent(name, new RawSetting(name, value, variable.origin()));
         notices.add(variable.origin() + (before == null ? " sets " : " does not override ") + name);
     }
 

@@ -15,7 +15,7 @@ final class ClusterFlag {
 
     /// The internal address of this node as `--cluster` has it, when nothing else says where that is. `before` are the
     /// settings of weaker places. Whether the list makes sense is checked with the other settings.
-    static Optional<HostPort> ownAddress(StartFlags flags, Map<String, Setting> before) {
+    static Optional<HostPort> ownAddress(StartFlags flags, Map<String, RawSetting> before) {
         if (flags.cluster() == null || flags.internal() != null || before.containsKey(INTERNAL))
             return Optional.empty();
         if (hasControllerListener(before)) return Optional.empty();
@@ -31,7 +31,7 @@ final class ClusterFlag {
                 .map(address -> new HostPort(address.host(), address.port() - offset));
     }
 
-    private static boolean hasControllerListener(Map<String, Setting> before) {
+    private static boolean hasControllerListener(Map<String, RawSetting> before) {
         List<String> names = ListValue.elements(value(before, "controller.listener.names", "CONTROLLER")).stream()
                 .map(name -> name.toUpperCase(Locale.ROOT))
                 .toList();
@@ -40,8 +40,8 @@ final class ClusterFlag {
                 .anyMatch(name -> names.contains(name.toUpperCase(Locale.ROOT)));
     }
 
-    private static String value(Map<String, Setting> settings, String name, String otherwise) {
-        Setting setting = settings.get(name);
+    private static String value(Map<String, RawSetting> settings, String name, String otherwise) {
+        RawSetting setting = settings.get(name);
         return setting == null ? otherwise : setting.value().strip();
     }
 

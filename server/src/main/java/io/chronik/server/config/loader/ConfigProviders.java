@@ -135,7 +135,7 @@ public final class ConfigProviders {
         for (Map.Entry<String, ConfigProvider> provider : providers.entrySet()) {
             if (!setting.startsWith(PREFIX + provider.getKey() + ".")) continue;
             String parameter = provider.getValue().restrictedBy();
-            if (Suggestion.closest(setting, List.of(parameter), 6).isPresent())
+            if (NameSuggestion.closest(setting, List.of(parameter), 6).isPresent())
                 problems.add("Unknown setting " + setting + ": did you mean " + parameter + "? Correct or remove it");
             else notices.add(setting + " is ignored: the only parameter of this provider is " + parameter);
             return;

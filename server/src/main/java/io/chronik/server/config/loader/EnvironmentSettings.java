@@ -1,7 +1,7 @@
 package io.chronik.server.config.loader;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.validation.DynamicQuorumRules;
+import io.chronik.server.config.validation.DynamicQuorumParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /// Settings from `KAFKA_*` and `KAFKA_CFG_*` variables, as container images of Kafka have them: `.` is written `_`, `_`
 /// is `__` and `-` is `___`. Variables that start programs, or that Kubernetes makes for a service called kafka, are
 /// not settings. `others` are variables that applications have for their Kafka clients, and what nobody knows.
-record EnvironmentSettings(List<Setting> settings, List<String> others) {
+record EnvironmentSettings(List<RawSetting> settings, List<String> others) {
     private static final String PREFIX = "KAFKA_";
     private static final String BITNAMI_PREFIX = "KAFKA_CFG_";
     private static final Map<String, String> OTHER_NAMES = Map.of(
@@ -21,7 +21,7 @@ record EnvironmentSettings(List<Setting> settings, List<String> others) {
             "KAFKA_KRAFT_CLUSTER_ID",
             "chronik.cluster.id",
             "KAFKA_INITIAL_CONTROLLERS",
-            DynamicQuorumRules.INITIAL);
+            DynamicQuorumParser.INITIAL);
     private static final List<String> OF_LOG4J = List.of("KAFKA_LOG4J_LOGGERS", "KAFKA_LOG4J_OPTS");
     private static final Pattern NOT_A_SETTING = Pattern.compile(
             "KAFKA_(.*OPTS|LOG4J_.*|TOOLS_.*|JMX_.*|HOME|VERSION|DEBUG|MODE|USER|CLASSPATH|SCALA_VERSION|ENABLE_KRAFT"
@@ -30,19 +30,19 @@ record EnvironmentSettings(List<Setting> settings, List<String> others) {
                     + "|(.*_)?SERVICE_(HOST|PORT)(_.*)?|(.*_)?PORT(_\\d+_(TCP|UDP)(_(PROTO|PORT|ADDR))?)?)");
 
     static EnvironmentSettings of(Map<String, String> environment, KafkaConfigCatalog catalog) {
-        List<Setting> settings = new ArrayList<>();
+        List<RawSetting> settings = new ArrayList<>();
         List<String> others = new ArrayList<>();
         // Sorted, so that what wins when two variables mean the same does not depend on the JVM.
         new TreeMap<>(environment).forEach((variable, value) -> {
             String other = OTHER_NAMES.get(variable);
-            if (other != null) settings.add(new Setting(other, value, variable));
+            if (other != null) settings.add(new RawSetting(other, value, variable));
             else if (OF_LOG4J.contains(variable)) others.add(variable + " (set CHRONIK_LOG_LEVEL)");
             else if (variable.startsWith(PREFIX)
                     && !NOT_A_SETTING.matcher(variable).matches()) {
-                Setting setting = new Setting(name(variable), value, variable);
-                if (variable.startsWith(BITNAMI_PREFIX) || MeantForNodes.isMeant(setting, catalog))
+                RawSetting setting = new RawSetting(name(variable), value, variable);
+                if (variable.startsWith(BITNAMI_PREFIX) || NodeVariableFilter.isMeant(setting, catalog))
                     settings.add(setting);
-                else others.add(variable + MeantForNodes.suggestion(setting.name(), catalog));
+                else others.add(variable + NodeVariableFilter.suggestion(setting.name(), catalog));
             }
         });
         return new EnvironmentSettings(settings, others);

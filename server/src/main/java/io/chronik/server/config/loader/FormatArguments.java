@@ -1,6 +1,6 @@
 package io.chronik.server.config.loader;
 
-import io.chronik.server.config.validation.DynamicQuorumRules;
+import io.chronik.server.config.validation.DynamicQuorumParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,18 +12,18 @@ final class FormatArguments {
     private FormatArguments() {}
 
     /// Options without a counterpart go to `notices`, without their values: `--add-scram` has a password.
-    static List<Setting> of(Map<String, String> environment, List<String> notices) {
+    static List<RawSetting> of(Map<String, String> environment, List<String> notices) {
         String text = environment.getOrDefault(VARIABLE, "").strip();
         if (text.isEmpty()) return List.of();
-        List<Setting> settings = new ArrayList<>();
+        List<RawSetting> settings = new ArrayList<>();
         for (String argument : text.split("\\s+(?=--[a-z]|-[A-Za-z]\\b)", -1)) {
             String[] parts = argument.split("[=\\s]+", 2);
             String value = parts.length == 2 ? parts[1].replaceAll("[\"']", "") : "";
             switch (parts[0]) {
-                case "--standalone", "-s" -> settings.add(initialControllers(DynamicQuorumRules.STANDALONE));
-                case "--no-initial-controllers", "-N" -> settings.add(initialControllers(DynamicQuorumRules.NONE));
+                case "--standalone", "-s" -> settings.add(initialControllers(DynamicQuorumParser.STANDALONE));
+                case "--no-initial-controllers", "-N" -> settings.add(initialControllers(DynamicQuorumParser.NONE));
                 case "--initial-controllers", "-I" -> settings.add(initialControllers(value));
-                case "--cluster-id", "-t" -> settings.add(new Setting("chronik.cluster.id", value, VARIABLE));
+                case "--cluster-id", "-t" -> settings.add(new RawSetting("chronik.cluster.id", value, VARIABLE));
                 case "--add-scram", "-S" ->
                     notices.add(VARIABLE + ": --add-scram is ignored: create users with `chronik security user set`");
                 default -> notices.add(VARIABLE + ": " + parts[0] + " is ignored: Chronik has no format step");
@@ -32,7 +32,7 @@ final class FormatArguments {
         return settings;
     }
 
-    private static Setting initialControllers(String value) {
-        return new Setting(DynamicQuorumRules.INITIAL, value, VARIABLE);
+    private static RawSetting initialControllers(String value) {
+        return new RawSetting(DynamicQuorumParser.INITIAL, value, VARIABLE);
     }
 }

@@ -1,7 +1,7 @@
 package io.chronik.server.config.loader;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.server.config.validation.ZooKeeperRules;
+import io.chronik.server.config.validation.ZooKeeperConfigValidator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// none replaces a listener or timeout that was set.
 ///
 /// @param settings all that were set, by name; changed in place
-record ImpliedSettings(Map<String, Setting> settings, List<String> notices) {
+record ImpliedSettings(Map<String, RawSetting> settings, List<String> notices) {
     private static final String LISTENERS = "listeners";
     private static final String ADVERTISED = "advertised.listeners";
     private static final String ADVERTISED_VARIABLE = "KAFKA_ADVERTISED_LISTENERS";
@@ -45,21 +45,22 @@ record ImpliedSettings(Map<String, Setting> settings, List<String> notices) {
     private void listenersOfKafka2(Map<String, String> environment) {
         // Alone, KAFKA_PORT is where an application finds its broker, or a URL that Kubernetes has set.
         boolean ofABroker = get("advertised.host.name")
-                .or(() -> get(ZooKeeperRules.CONNECT))
+                .or(() -> get(ZooKeeperConfigValidator.CONNECT))
                 .isPresent();
         for (String name : ofABroker ? List.of("port", "advertised.port") : List.<String>of()) {
             String variable = name.equals("port") ? "KAFKA_PORT" : "KAFKA_ADVERTISED_PORT";
             String value = environment.getOrDefault(variable, "");
-            if (value.matches("\\d+")) settings.put(name, new Setting(name, value, variable));
+            if (value.matches("\\d+")) settings.put(name, new RawSetting(name, value, variable));
         }
-        Optional<Setting> bound = get("host.name").or(() -> get("port"));
-        Optional<Setting> told = get("advertised.host.name").or(() -> get("advertised.port"));
+        Optional<RawSetting> bound = get("host.name").or(() -> get("port"));
+        Optional<RawSetting> told = get("advertised.host.name").or(() -> get("advertised.port"));
         if (get(LISTENERS).isEmpty() && bound.or(() -> told).isPresent())
             imply(
                     LISTENERS,
                     plaintext("host.name", "port", "9092"),
                     bound.or(() -> told).orElseThrow());
-        Matcher port = PLAINTEXT_PORT.matcher(get(LISTENERS).map(Setting::value).orElse(""));
+        Matcher port =
+                PLAINTEXT_PORT.matcher(get(LISTENERS).map(RawSetting::value).orElse(""));
         if (get(ADVERTISED).isEmpty() && told.isPresent() && port.find())
             imply(ADVERTISED, plaintext("advertised.host.name", "advertised.port", port.group(1)), told.get());
     }
@@ -84,7 +85,7 @@ record ImpliedSettings(Map<String, Setting> settings, List<String> notices) {
     /// A heartbeat interval that fits Kafka's default session timeout may not fit Chronik's shorter one.
     private void sessionTimeout(KafkaConfigCatalog catalog) {
         String session = "broker.session.timeout.ms";
-        Setting heartbeat = settings.get("broker.heartbeat.interval.ms");
+        RawSetting heartbeat = settings.get("broker.heartbeat.interval.ms");
         if (settings.containsKey(session)
                 || heartbeat == null
                 || !heartbeat.value().matches("\\d{1,8}")) return;
@@ -95,13 +96,13 @@ record ImpliedSettings(Map<String, Setting> settings, List<String> notices) {
             imply(session, String.valueOf(Math.max(KAFKAS_SESSION_MS, leastMs)), heartbeat);
     }
 
-    private Optional<Setting> get(String name) {
+    private Optional<RawSetting> get(String name) {
         return Optional.ofNullable(settings.get(name))
                 .filter(setting -> !setting.value().isBlank());
     }
 
-    private void imply(String name, String value, Setting source) {
-        settings.put(name, new Setting(name, value, source.origin()));
+    private void imply(String name, String value, RawSetting source) {
+        settings.put(name, new RawSetting(name, value, source.origin()));
         notices.add("Using " + name + "=" + value + ", derived from " + source.name() + " (" + source.origin() + ")");
     }
 }

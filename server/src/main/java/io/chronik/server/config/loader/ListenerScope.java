@@ -2,7 +2,7 @@ package io.chronik.server.config.loader;
 
 import io.chronik.metadata.config.ListValue;
 import io.chronik.metadata.config.Treatment;
-import io.chronik.server.config.OneListener;
+import io.chronik.server.config.ListenerSettingName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ record ListenerScope(Set<String> clients, String internal) {
     private static final String PREFIX = "listener.name.";
     private static final String HTTP = "http";
 
-    static ListenerScope of(Map<String, Setting> settings) {
+    static ListenerScope of(Map<String, RawSetting> settings) {
         List<String> controllers = elements(settings, "controller.listener.names", "controller");
         Set<String> clients = new LinkedHashSet<>();
         for (String listener : elements(settings, "listeners", "plaintext://"))
@@ -29,13 +29,13 @@ record ListenerScope(Set<String> clients, String internal) {
         return new ListenerScope(clients, internal);
     }
 
-    private static List<String> elements(Map<String, Setting> settings, String name, String otherwise) {
-        Setting setting = settings.get(name);
+    private static List<String> elements(Map<String, RawSetting> settings, String name, String otherwise) {
+        RawSetting setting = settings.get(name);
         return ListValue.elements(setting == null ? otherwise : setting.value().toLowerCase(Locale.ROOT));
     }
 
     /// Empty when `treatment` applies.
-    Optional<String> whyUnused(Setting setting, OneListener name, Treatment treatment) {
+    Optional<String> whyUnused(RawSetting setting, ListenerSettingName name, Treatment treatment) {
         Optional<String> misspelt = withLostUnderscores(setting.name(), name.listener());
         if (misspelt.isPresent()) return misspelt;
         if (!(treatment instanceof Treatment.Honoured)) return Optional.empty();

@@ -13,11 +13,11 @@ import io.chronik.server.config.NodeConfig.Network;
 import io.chronik.server.config.NodeConfig.Storage;
 import io.chronik.server.config.NodeConfig.Topics;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.validation.ClusterRules;
-import io.chronik.server.config.validation.CoordinatorRules;
-import io.chronik.server.config.validation.GroupRules;
-import io.chronik.server.config.validation.ListenerPlan;
-import io.chronik.server.config.validation.ZooKeeperRules;
+import io.chronik.server.config.validation.ClusterConfigParser;
+import io.chronik.server.config.validation.CoordinatorConfigValidator;
+import io.chronik.server.config.validation.GroupConfigValidator;
+import io.chronik.server.config.validation.ListenerConfigParser;
+import io.chronik.server.config.validation.ZooKeeperConfigValidator;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class NodeConfigLoader {
     public NodeConfig load(@Nullable Path file, Map<String, String> environment, List<String> sets, StartFlags flags) {
         List<String> problems = new ArrayList<>();
         List<String> notices = new ArrayList<>();
-        SettingPlaces places = new SettingPlaces(catalog, problems, notices);
+        ConfigSources places = new ConfigSources(catalog, problems, notices);
         if (file != null) places.readFile(file);
         places.readEnvironment(environment);
         places.readSets(sets);
@@ -52,11 +52,11 @@ public final class NodeConfigLoader {
         new ImpliedSettings(places.merged(), notices).addAll(environment, catalog);
         new BitnamiSettings(places.merged(), notices).translate(problems);
 
-        Setting unknown = places.merged().get(UNKNOWN);
+        RawSetting unknown = places.merged().get(UNKNOWN);
         ConfigProviders providers = new ConfigProviders(values(places.merged()), environment);
         problems.addAll(providers.problems());
         notices.addAll(providers.notices());
-        SettingsCheck check = new SettingsCheck(
+        SettingValidator check = new SettingValidator(
                 catalog,
                 providers,
                 environment,
@@ -65,33 +65,33 @@ public final class NodeConfigLoader {
         problems.addAll(check.problems());
         notices.addAll(check.notices());
         NodeSettings settings = new NodeSettings(catalog, values(check.accepted()), refused(check));
-        return make(settings, new Rules(problems, places.merged(), providers::redact), notices);
+        return make(settings, new CrossSettingChecks(problems, places.merged(), providers::redact), notices);
     }
 
-    private static NodeConfig make(NodeSettings settings, Rules rules, List<String> notices) {
+    private static NodeConfig make(NodeSettings settings, CrossSettingChecks rules, List<String> notices) {
         NodeSettings ofCombinedNode = rules.follow(problems -> {
-            ClusterRules.checkRoles(settings, problems);
+            ClusterConfigParser.checkRoles(settings, problems);
             return settings;
         });
         // Advice about the listeners and voters of a separate broker or controller would point the wrong way.
         Listeners listeners = ofCombinedNode == null
                 ? null
-                : rules.follow(problems -> new ListenerPlan(settings, problems, notices).make());
+                : rules.follow(problems -> new ListenerConfigParser(settings, problems, notices).make());
         ClusterConfig cluster = rules.follow(problems -> {
-            if (listeners != null) return ClusterRules.read(settings, listeners, problems, notices);
-            ClusterRules.checkWithoutListeners(settings, problems);
+            if (listeners != null) return ClusterConfigParser.read(settings, listeners, problems, notices);
+            ClusterConfigParser.checkWithoutListeners(settings, problems);
             return null;
         });
         rules.follow(problems -> {
-            GroupRules.check(settings, problems);
-            if (problems.isEmpty()) CoordinatorRules.check(settings, problems);
+            GroupConfigValidator.check(settings, problems);
+            if (problems.isEmpty()) CoordinatorConfigValidator.check(settings, problems);
             return settings;
         });
         rules.follow(_ -> HttpConfig.of(settings));
         Storage storage = rules.follow(problems -> storage(settings, problems));
         rules.follow(problems -> {
-            if (cluster != null && storage != null && rules.isSet(ZooKeeperRules.CONNECT))
-                ZooKeeperRules.check(settings, cluster, storage, problems, notices);
+            if (cluster != null && storage != null && rules.isSet(ZooKeeperConfigValidator.CONNECT))
+                ZooKeeperConfigValidator.check(settings, cluster, storage, problems, notices);
             return settings;
         });
         rules.throwProblems();
@@ -116,15 +116,15 @@ public final class NodeConfigLoader {
 
     /// Where the list of voters or of bootstrap servers says that this node is, others reach it.
     private static Listeners advertisingItself(Listeners listeners, ClusterConfig cluster, int nodeId) {
-        HostPort own = cluster.founders().size() > 1
-                ? cluster.founders().get(nodeId)
+        HostPort own = cluster.initialVoters().size() > 1
+                ? cluster.initialVoters().get(nodeId)
                 : cluster.dynamicQuorum().ownAddress();
         return own == null || listeners.internal().advertised() != null
                 ? listeners
                 : listeners.withInternalAdvertised(own);
     }
 
-    private static Map<String, String> values(Map<String, Setting> settings) {
+    private static Map<String, String> values(Map<String, RawSetting> settings) {
         Map<String, String> values = new HashMap<>();
         settings.forEach((name, setting) -> values.put(name, setting.value()));
         // As Kafka does: whichever of the two was set, tools see both.
@@ -133,7 +133,7 @@ public final class NodeConfigLoader {
         return values;
     }
 
-    private static Set<String> refused(SettingsCheck check) {
+    private static Set<String> refused(SettingValidator check) {
         Set<String> refused = new HashSet<>(check.refused());
         if (refused.contains("broker.id")) refused.add("node.id");
         return refused;

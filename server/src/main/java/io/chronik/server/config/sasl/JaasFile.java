@@ -23,7 +23,7 @@ import javax.security.auth.login.Configuration;
 /// Kafka, and replaces `${name}` with system properties. It is only data: no login module is loaded.
 ///
 /// @param sections `KafkaServer` and `LISTENER.KafkaServer`, by name
-record JaasFile(String path, Map<String, List<JaasText>> sections) {
+record JaasFile(String path, Map<String, List<JaasEntry>> sections) {
     static final String PROPERTY = "java.security.auth.login.config";
     static final String SERVER = "KafkaServer";
     static final JaasFile NONE = new JaasFile("", Map.of());
@@ -49,7 +49,7 @@ record JaasFile(String path, Map<String, List<JaasText>> sections) {
         } catch (NoSuchAlgorithmException malformed) {
             throw problem(path, reason(String.valueOf(malformed.getCause()), text));
         }
-        Map<String, List<JaasText>> sections = new TreeMap<>();
+        Map<String, List<JaasEntry>> sections = new TreeMap<>();
         // The JDK does not list the sections, but tells which of these candidates are sections.
         for (Matcher names = SECTION.matcher(text); names.find(); ) {
             AppConfigurationEntry[] entries = parsed.getAppConfigurationEntry(names.group());
@@ -72,15 +72,15 @@ record JaasFile(String path, Map<String, List<JaasText>> sections) {
         }
     }
 
-    private static List<JaasText> modules(AppConfigurationEntry[] entries, String path) {
-        List<JaasText> modules = new ArrayList<>();
+    private static List<JaasEntry> modules(AppConfigurationEntry[] entries, String path) {
+        List<JaasEntry> modules = new ArrayList<>();
         for (AppConfigurationEntry entry : entries) {
             Map<String, String> options = new TreeMap<>();
             entry.getOptions().forEach((name, value) -> options.put(name, String.valueOf(value)));
             options.forEach((name, value) -> {
                 if (PLACEHOLDER.matcher(value).find()) throw problem(path, unexpanded("option " + name));
             });
-            modules.add(new JaasText(entry.getLoginModuleName(), options));
+            modules.add(new JaasEntry(entry.getLoginModuleName(), options));
         }
         return modules;
     }

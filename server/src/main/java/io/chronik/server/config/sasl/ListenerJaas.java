@@ -2,7 +2,7 @@ package io.chronik.server.config.sasl;
 
 import io.chronik.metadata.config.ListValue;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.sasl.JaasText.Malformed;
+import io.chronik.server.config.sasl.JaasEntry.Malformed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -70,7 +70,7 @@ final class ListenerJaas {
         }
         file.sectionOf(listener).ifPresent(section -> {
             String origin = "section " + section + " of " + file.path();
-            for (JaasText module : file.sections().getOrDefault(section, List.of()))
+            for (JaasEntry module : file.sections().getOrDefault(section, List.of()))
                 readFromFile(module, mechanisms, fromFile, origin);
         });
     }
@@ -86,9 +86,9 @@ final class ListenerJaas {
     }
 
     private void readSetting(String mechanism, String text, String origin) {
-        JaasText module;
+        JaasEntry module;
         try {
-            module = JaasText.parse(text);
+            module = JaasEntry.parse(text);
         } catch (Malformed malformed) {
             // SCRAM takes nothing from it.
             if (moduleOf(mechanism).equals(SCRAM_MODULE))
@@ -96,11 +96,12 @@ final class ListenerJaas {
             else problems.add(origin + ": " + malformed.getMessage());
             return;
         }
-        if (!module.module().equals(moduleOf(mechanism))) foreignModule(mechanism.equals(SaslRules.PLAIN), origin);
-        take(new JaasText(moduleOf(mechanism), module.options()), origin);
+        if (!module.module().equals(moduleOf(mechanism)))
+            foreignModule(mechanism.equals(SaslConfigParser.PLAIN), origin);
+        take(new JaasEntry(moduleOf(mechanism), module.options()), origin);
     }
 
-    private void readFromFile(JaasText module, List<String> enabled, List<String> fromFile, String origin) {
+    private void readFromFile(JaasEntry module, List<String> enabled, List<String> fromFile, String origin) {
         String name = module.module();
         String ignored = origin + ": " + name + " is ignored on listener " + listener + ": ";
         if (fromFile.stream().map(ListenerJaas::moduleOf).anyMatch(name::equals)) take(module, origin);
@@ -109,7 +110,7 @@ final class ListenerJaas {
         else if (Set.of(PLAIN_MODULE, SCRAM_MODULE, BEARER_MODULE).contains(name))
             notices.add(ignored + "its mechanism is not in sasl.enabled.mechanisms");
         else if (name.endsWith(KERBEROS_MODULE)) notices.add(ignored + "Chronik has no Kerberos");
-        else foreignModule(fromFile.contains(SaslRules.PLAIN), origin + ": " + name);
+        else foreignModule(fromFile.contains(SaslConfigParser.PLAIN), origin + ": " + name);
     }
 
     /// For PLAIN, such a module would have decided who may authenticate.
@@ -120,7 +121,7 @@ final class ListenerJaas {
         else notices.add(origin + ": the login module is ignored: Chronik loads none");
     }
 
-    private void take(JaasText module, String origin) {
+    private void take(JaasEntry module, String origin) {
         checkAllowed(module.module(), origin);
         Map<String, List<String>> ignored = new LinkedHashMap<>();
         module.options().forEach((name, value) -> {
@@ -169,8 +170,8 @@ final class ListenerJaas {
 
     private static String moduleOf(String mechanism) {
         return switch (mechanism) {
-            case SaslRules.PLAIN -> PLAIN_MODULE;
-            case SaslRules.BEARER -> BEARER_MODULE;
+            case SaslConfigParser.PLAIN -> PLAIN_MODULE;
+            case SaslConfigParser.BEARER -> BEARER_MODULE;
             default -> SCRAM_MODULE;
         };
     }

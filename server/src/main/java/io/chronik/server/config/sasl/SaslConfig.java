@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How the clients of one listener log in: Kafka's `sasl.*` settings, those of the listener first. Made by [SaslRules].
+/// How the clients of one listener log in: Kafka's `sasl.*` settings, those of the listener first. Made by
+/// [SaslConfigParser].
 ///
 /// @param mechanisms that clients may choose from, in the order they are told
 /// @param maxSessionMs by mechanism: how long a login counts (`connections.max.reauth.ms`); absent: for ever

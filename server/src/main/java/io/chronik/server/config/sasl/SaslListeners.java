@@ -35,7 +35,7 @@ public record SaslListeners(Map<String, SaslConfig> configs, List<String> notice
         for (Listener listener : listeners)
             configs.put(
                     listener.name(),
-                    new SaslRules(config.settings(), listener.name(), system, problems, notices)
+                    new SaslConfigParser(config.settings(), listener.name(), system, problems, notices)
                             .read(listener.securityProtocol().equals("SASL_SSL"), file));
         if (!problems.isEmpty())
             throw new ConfigProblem(problems.stream().distinct().toList());

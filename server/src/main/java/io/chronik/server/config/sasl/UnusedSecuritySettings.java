@@ -1,9 +1,9 @@
 package io.chronik.server.config.sasl;
 
 import io.chronik.server.config.Listener;
+import io.chronik.server.config.ListenerSettingName;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.OneListener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ final class UnusedSecuritySettings {
         UnusedSecuritySettings unused = new UnusedSecuritySettings(config);
         List<String> notices = new ArrayList<>();
         for (String name : names) {
-            Optional<OneListener> prefixed = OneListener.of(name);
+            Optional<ListenerSettingName> prefixed = ListenerSettingName.of(name);
             (prefixed.isPresent() ? unused.ofOneListener(name, prefixed.get()) : unused.ofAllListeners(name))
                     .ifPresent(reason -> notices.add(name + " is ignored" + reason));
         }
@@ -68,7 +68,7 @@ final class UnusedSecuritySettings {
         if (name.equals("sasl.enabled.mechanisms") && clients.stream().noneMatch(this::requiresSasl))
             return Optional.of(" until `chronik security init` has run: no listener uses SASL_PLAINTEXT or SASL_SSL");
         if (TOKEN_CHECKS.matcher(name).matches()
-                && clients.stream().noneMatch(listener -> offers(listener, SaslRules.BEARER)))
+                && clients.stream().noneMatch(listener -> offers(listener, SaslConfigParser.BEARER)))
             return because("OAUTHBEARER is not in sasl.enabled.mechanisms");
         return Optional.empty();
     }
@@ -83,7 +83,7 @@ final class UnusedSecuritySettings {
                         " on SASL_SSL listeners, as in Kafka: set " + own + " to ask for client certificates there");
     }
 
-    private Optional<String> ofOneListener(String name, OneListener parts) {
+    private Optional<String> ofOneListener(String name, ListenerSettingName parts) {
         String listener = parts.listener();
         String base = parts.base();
         // The loader reports settings of listeners that do not exist.
@@ -101,15 +101,15 @@ final class UnusedSecuritySettings {
         return Optional.empty();
     }
 
-    private Optional<String> ofSasl(OneListener parts) {
+    private Optional<String> ofSasl(ListenerSettingName parts) {
         String listener = parts.listener();
         if (!clients.contains(listener) || protocol(listener).equals("SSL"))
             return because("the listener does not use SASL");
         String named = parts.mechanism().toUpperCase(Locale.ROOT);
         boolean ofTokens = parts.base().startsWith("sasl.oauthbearer.");
-        if (ofTokens && !named.isEmpty() && !named.equals(SaslRules.BEARER))
+        if (ofTokens && !named.isEmpty() && !named.equals(SaslConfigParser.BEARER))
             return because("it belongs to OAUTHBEARER");
-        String mechanism = ofTokens ? SaslRules.BEARER : named;
+        String mechanism = ofTokens ? SaslConfigParser.BEARER : named;
         if (!mechanism.isEmpty() && !offers(listener, mechanism))
             return because(mechanism + " is not in the listener's sasl.enabled.mechanisms");
         return requiresSasl(listener)
@@ -128,7 +128,7 @@ final class UnusedSecuritySettings {
     private boolean offers(String listener, String mechanism) {
         String protocol = protocol(listener);
         return !protocol.equals("SSL")
-                && SaslRules.mechanisms(settings.ofListener(listener), !protocol.equals("SASL_PLAINTEXT"))
+                && SaslConfigParser.mechanisms(settings.ofListener(listener), !protocol.equals("SASL_PLAINTEXT"))
                         .contains(mechanism);
     }
 

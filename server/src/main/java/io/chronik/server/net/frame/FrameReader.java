@@ -1,6 +1,6 @@
 package io.chronik.server.net.frame;
 
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
@@ -54,7 +54,7 @@ public final class FrameReader {
     private boolean blocked;
     private boolean fromSocket = true;
 
-    public FrameReader(NetSettings settings, MemoryBudget budget, ByteBufAllocator allocator) {
+    public FrameReader(NetworkSettings settings, MemoryBudget budget, ByteBufAllocator allocator) {
         this(settings.maxRequestBytes(), settings.maxOtherRequestBytes(), budget, allocator);
     }
 

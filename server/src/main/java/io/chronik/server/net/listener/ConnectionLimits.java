@@ -1,6 +1,6 @@
 package io.chronik.server.net.listener;
 
-import io.chronik.server.net.MaxPerAddress;
+import io.chronik.server.net.MaxConnectionsPerIp;
 import java.net.InetAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -8,12 +8,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Counts connections, in all and per address. Any thread.
 final class ConnectionLimits {
     private final int max;
-    private final MaxPerAddress maxPerIp;
+    private final MaxConnectionsPerIp maxPerIp;
     private final AtomicInteger total = new AtomicInteger();
     private final ConcurrentHashMap<InetAddress, Integer> perIp = new ConcurrentHashMap<>();
     private volatile boolean admits = true;
 
-    ConnectionLimits(int max, MaxPerAddress maxPerIp) {
+    ConnectionLimits(int max, MaxConnectionsPerIp maxPerIp) {
         this.max = max;
         this.maxPerIp = maxPerIp;
     }

@@ -1,11 +1,11 @@
 package io.chronik.server.net.listener;
 
-import io.chronik.server.logging.LogGate;
+import io.chronik.server.logging.RateLimitedLogger;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.frame.FrameReader.Frame;
-import io.chronik.server.net.response.ErrorReply;
-import io.chronik.server.net.response.Reply;
+import io.chronik.server.net.response.ErrorResponses;
+import io.chronik.server.net.response.RequestOutcome;
 import io.chronik.server.net.response.ResponseEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -24,7 +24,8 @@ import org.slf4j.event.Level;
 /// A request between its arrival and its turn to be answered. The handler's side is thread-safe; all else happens on
 /// the connection's event loop.
 final class InFlightRequest implements ClientRequest {
-    private static final LogGate FAILED = new LogGate(LoggerFactory.getLogger(KafkaConnection.class), Level.ERROR);
+    private static final RateLimitedLogger FAILED =
+            new RateLimitedLogger(LoggerFactory.getLogger(KafkaConnection.class), Level.ERROR);
     /// Requests whose fields are not all copied out of the frame when it is parsed. The frames of all others are
     /// released at once, so that a waiting Fetch or JoinGroup holds no memory.
     private static final Set<ApiKeys> POINTING_INTO_FRAME =
@@ -42,12 +43,12 @@ final class InFlightRequest implements ClientRequest {
     /// The frame, while the body's records point into it or it is not answered.
     private @Nullable Frame frame;
     /// Written before the request is handed to the event loop, read there.
-    private @Nullable Reply reply;
+    private @Nullable RequestOutcome reply;
     private boolean ready;
     private boolean handled;
     private long handledNs;
     private long answeredNs;
-    /// Link of [AnsweredStack].
+    /// Link of [CompletedRequests].
     @Nullable
     InFlightRequest below;
 
@@ -86,20 +87,21 @@ final class InFlightRequest implements ClientRequest {
 
     @Override
     public void reply(AbstractResponse response) {
-        answer(RequestThreads.isCurrentThread() ? encoded(response) : new Reply.Body(response));
+        answer(RequestThreads.isCurrentThread() ? encoded(response) : new RequestOutcome.Body(response));
     }
 
-    /// Spares the event loop the encoding. A response that cannot be encoded is left to [ReplyQueue], which handles
+    /// Spares the event loop the encoding. A response that cannot be encoded is left to [ResponseQueue], which handles
     /// that.
-    private Reply encoded(AbstractResponse response) {
-        if (header.apiKey() == ApiKeys.FETCH) return new Reply.Body(response); // It may refer to segment files.
+    private RequestOutcome encoded(AbstractResponse response) {
+        if (header.apiKey() == ApiKeys.FETCH)
+            return new RequestOutcome.Body(response); // It may refer to segment files.
         try {
             List<Object> parts = ResponseEncoder.encode(
                             header, response, responseVersion(), connection.allocator(), false)
                     .list();
-            return new Reply.Encoded(Unpooled.wrappedBuffer(parts.toArray(ByteBuf[]::new)));
+            return new RequestOutcome.Encoded(Unpooled.wrappedBuffer(parts.toArray(ByteBuf[]::new)));
         } catch (RuntimeException e) {
-            return new Reply.Body(response);
+            return new RequestOutcome.Body(response);
         }
     }
 
@@ -110,27 +112,27 @@ final class InFlightRequest implements ClientRequest {
 
     @Override
     public void replyNothing() {
-        answer(new Reply.Nothing());
+        answer(new RequestOutcome.Nothing());
     }
 
     @Override
     public void close(String reason) {
-        answer(new Reply.HangUp(reason));
+        answer(new RequestOutcome.Close(reason));
     }
 
     @Override
     public void fail(Throwable failure) {
-        Throwable cause = ErrorReply.causeOf(failure);
+        Throwable cause = ErrorResponses.causeOf(failure);
         if (!(cause instanceof ApiException))
             FAILED.line()
                     .addKeyValue("api", header.apiKey())
                     .addKeyValue("version", header.apiVersion())
                     .setCause(cause)
                     .log("request handler failed");
-        if (!isAnswered()) answer(ErrorReply.of(body, cause));
+        if (!isAnswered()) answer(ErrorResponses.of(body, cause));
     }
 
-    void answer(Reply answer) {
+    void answer(RequestOutcome answer) {
         if (!answered.compareAndSet(false, true)) {
             answer.discard();
             throw new IllegalStateException(header.apiKey() + " request answered twice");
@@ -200,8 +202,8 @@ final class InFlightRequest implements ClientRequest {
         return ready;
     }
 
-    Reply takeReply() {
-        Reply taken = reply;
+    RequestOutcome takeReply() {
+        RequestOutcome taken = reply;
         if (taken == null) throw new IllegalStateException("not answered");
         reply = null;
         return taken;

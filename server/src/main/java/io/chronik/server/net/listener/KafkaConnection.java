@@ -2,11 +2,11 @@ package io.chronik.server.net.listener;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.chronik.server.logging.LogGate;
+import io.chronik.server.logging.RateLimitedLogger;
 import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.IdentifiedConnection;
-import io.chronik.server.net.Login;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.ConnectionControl;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.frame.BadFrame;
 import io.chronik.server.net.frame.FrameReader;
@@ -43,10 +43,10 @@ import org.slf4j.spi.LoggingEventBuilder;
 ///
 /// Reading pauses while too many replies are unsent, the peer does not read its replies, the memory for requests is
 /// used up, or a request is being parsed or handled off the loop. Whatever ends a pause calls [#resume].
-final class KafkaConnection extends ChannelInboundHandlerAdapter implements IdentifiedConnection {
+final class KafkaConnection extends ChannelInboundHandlerAdapter implements ConnectionControl {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
-    private static final LogGate REJECTED = new LogGate(LOG, Level.WARN);
-    private static final LogGate FAILED = new LogGate(LOG, Level.ERROR);
+    private static final RateLimitedLogger REJECTED = new RateLimitedLogger(LOG, Level.WARN);
+    private static final RateLimitedLogger FAILED = new RateLimitedLogger(LOG, Level.ERROR);
 
     /// Larger frames are parsed off the event loop, except those of Produce and Fetch.
     private static final int LARGE_FRAME_BYTES = 64 * 1024;
@@ -64,15 +64,15 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     private final ConnectedClient client;
     private final Channel channel;
     private final RequestHandler handler;
-    private final NetSettings settings;
-    private final LoopConnections loop;
+    private final NetworkSettings settings;
+    private final EventLoopConnections loop;
     private final FrameReader frames;
     private MemoryBudget.Turn memoryTurn;
-    private final ReplyQueue replies;
-    private final Pause pause;
+    private final ResponseQueue replies;
+    private final ThrottlePause pause;
     private final LowWaterMark lowWaterMark;
     private final Executor requestThreads;
-    final Introduction introduction;
+    final AuthenticationTimeout introduction;
 
     private Stage stage = Stage.SERVING;
     private volatile boolean held;
@@ -88,10 +88,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     KafkaConnection(
             ConnectedClient client,
             Channel channel,
-            Login login,
+            ConnectionAuthenticator login,
             RequestHandler handler,
-            NetShared shared,
-            LoopConnections loop,
+            NetworkResources shared,
+            EventLoopConnections loop,
             boolean mustSpeakTls) {
         this.client = client;
         this.channel = channel;
@@ -99,13 +99,13 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         this.loop = loop;
         this.frames = new FrameReader(settings, shared.budget(), channel.alloc());
         this.memoryTurn = shared.budget().newTurn(loop.loop(), this::resume);
-        this.replies = new ReplyQueue(channel, shared.metrics(), this::onSent, this::close);
-        this.pause = new Pause(channel.eventLoop(), this::resume);
+        this.replies = new ResponseQueue(channel, shared.metrics(), this::onSent, this::close);
+        this.pause = new ThrottlePause(channel.eventLoop(), this::resume);
         this.lowWaterMark = new LowWaterMark(channel);
         this.requestThreads = shared.offLoop();
-        this.introduction = new Introduction(this, shared);
-        this.handler = login.before(this, handler);
-        if (mustSpeakTls || !this.handler.isOpen()) introduction.begin(mustSpeakTls);
+        this.introduction = new AuthenticationTimeout(this, shared);
+        this.handler = login.wrap(this, handler);
+        if (mustSpeakTls || !this.handler.isAuthenticated()) introduction.begin(mustSpeakTls);
     }
 
     ByteBufAllocator allocator() {
@@ -124,7 +124,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     @Override
     public void identify(KafkaPrincipal principal) {
         client.identify(principal);
-        introduction.onPrincipal(principal, handler.isOpen());
+        introduction.onPrincipal(principal, handler.isAuthenticated());
     }
 
     /// Any thread.
@@ -324,7 +324,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
     }
 
     private void begin(InFlightRequest request) {
-        introduction.onRequest(request.header().apiKey(), handler.isOpen());
+        introduction.onRequest(request.header().apiKey(), handler.isAuthenticated());
         if (!request.isAnswered()) handle(request);
     }
 
@@ -333,7 +333,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
         return api != ApiKeys.PRODUCE
                 && api != ApiKeys.FETCH
                 && api != ApiKeys.API_VERSIONS
-                && handler.isOpen()
+                && handler.isAuthenticated()
                 && handler.serves(api, header.apiVersion());
     }
 
@@ -400,10 +400,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Iden
 
     private InFlightRequest parse(RequestHeader header, ByteBuffer bytes, Frame frame, long receivedNs)
             throws BadRequest {
-        if (OldProduce.is(header) && handler.isOpen()) {
-            ProduceRequest body = OldProduce.parse(bytes);
+        if (LegacyProduce.is(header) && handler.isAuthenticated()) {
+            ProduceRequest body = LegacyProduce.parse(bytes);
             InFlightRequest request = queued(new InFlightRequest(this, header, body, frame, receivedNs));
-            request.answer(OldProduce.refusal(header, body, channel.alloc()));
+            request.answer(LegacyProduce.refusal(header, body, channel.alloc()));
             return request;
         }
         AbstractRequest body = RequestParser.body(header, bytes, handler);

@@ -2,15 +2,15 @@ package io.chronik.server.net.listener;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.chronik.server.logging.LogGate;
-import io.chronik.server.net.Admission;
+import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.server.net.ConnectionAdmission;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.frame.FrameReceiveAllocator;
 import io.chronik.server.net.tls.Encryption;
-import io.chronik.server.net.tls.FirstBytes;
-import io.chronik.server.net.tls.Handshakes;
+import io.chronik.server.net.tls.TlsDetector;
 import io.chronik.server.net.tls.TlsHandshake;
-import io.chronik.server.net.tls.TlsRefusals;
+import io.chronik.server.net.tls.TlsHandshakeContext;
+import io.chronik.server.net.tls.TlsRejections;
 import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.net.transport.EventLoops;
 import io.netty.bootstrap.ServerBootstrap;
@@ -31,7 +31,8 @@ import org.slf4j.event.Level;
 
 /// A bound address that accepts Kafka clients.
 public final class KafkaListener {
-    private static final LogGate REFUSED = new LogGate(LoggerFactory.getLogger(KafkaListener.class), Level.WARN);
+    private static final RateLimitedLogger REFUSED =
+            new RateLimitedLogger(LoggerFactory.getLogger(KafkaListener.class), Level.WARN);
     private static final Logger LOG = LoggerFactory.getLogger(KafkaListener.class);
 
     /// The name of the last handler of a connection.
@@ -51,15 +52,15 @@ public final class KafkaListener {
             ListenerSecurity security,
             RequestHandler handler,
             EventLoops loops,
-            NetShared shared,
+            NetworkResources shared,
             LongSupplier ids,
-            Function<EventLoop, LoopConnections> connectionsOf)
+            Function<EventLoop, EventLoopConnections> connectionsOf)
             throws BindFailure {
         int high = shared.settings().sendBufferHighBytes();
-        Handshakes handshakes = new Handshakes(
+        TlsHandshakeContext handshakes = new TlsHandshakeContext(
                 security.encryption(),
-                new TlsRefusals(name, shared.metrics()),
-                shared.settings().introductionMs());
+                new TlsRejections(name, shared.metrics()),
+                shared.settings().authenticationTimeoutMs());
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(high / 4, high))
                 .childHandler(new ChannelInitializer<>() {
@@ -80,11 +81,11 @@ public final class KafkaListener {
             Channel channel,
             String name,
             ListenerSecurity security,
-            Handshakes handshakes,
+            TlsHandshakeContext handshakes,
             RequestHandler handler,
-            NetShared shared,
+            NetworkResources shared,
             long id,
-            Function<EventLoop, LoopConnections> connectionsOf) {
+            Function<EventLoop, EventLoopConnections> connectionsOf) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
             var _ = channel.close(); // It hung up before it was accepted.
             return;
@@ -99,7 +100,7 @@ public final class KafkaListener {
             var _ = channel.close();
             return;
         }
-        Admission.Answer answer = security.admission().enter(peer);
+        ConnectionAdmission.Result answer = security.admission().enter(peer);
         shared.metrics().onConnections(name, 1);
         channel.closeFuture().addListener(_ -> {
             security.admission().leave(peer);
@@ -107,22 +108,22 @@ public final class KafkaListener {
             shared.metrics().onConnections(name, -1);
         });
         if (answer.waitMs() > 0) slowDown(channel, answer);
-        if (!answer.taken()) {
+        if (!answer.accepted()) {
             REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection refused: too many, or too fast");
             if (answer.waitMs() == 0) {
                 var _ = channel.close();
             }
             return;
         }
-        LoopConnections loop = connectionsOf.apply(channel.eventLoop());
+        EventLoopConnections loop = connectionsOf.apply(channel.eventLoop());
         ConnectedClient client = new ConnectedClient(id, name, security.protocol(), peer, channel);
         Encryption.Mode mode = security.encryption().mode();
         KafkaConnection connection = new KafkaConnection(
-                client, channel, security.login(), handler, shared, loop, mode == Encryption.Mode.REQUIRED);
+                client, channel, security.authenticator(), handler, shared, loop, mode == Encryption.Mode.REQUIRED);
         channel.config().setRecvByteBufAllocator(new FrameReceiveAllocator(connection.frames()));
         if (mode != Encryption.Mode.NEVER)
             channel.pipeline()
-                    .addLast(new FirstBytes(
+                    .addLast(new TlsDetector(
                             mode, new TlsHandshake(handshakes, name, peer, new InTls(connection, channel))));
         channel.pipeline().addLast(REQUESTS, connection);
         loop.add(connection);
@@ -138,19 +139,19 @@ public final class KafkaListener {
         }
 
         @Override
-        public void onKnown(KafkaPrincipal principal) {
+        public void onAuthenticated(KafkaPrincipal principal) {
             connection.identify(principal);
         }
 
         @Override
-        public boolean isSentAway() {
+        public boolean isEvicted() {
             return connection.introduction.isSentAway();
         }
     }
 
     /// The listener waits before it accepts the next one; or a client that is refused waits for its end.
-    private static void slowDown(Channel channel, Admission.Answer answer) {
-        if (answer.taken()) {
+    private static void slowDown(Channel channel, ConnectionAdmission.Result answer) {
+        if (answer.accepted()) {
             Channel server = channel.parent();
             server.config().setAutoRead(false);
             var _ = server.eventLoop().schedule(() -> server.config().setAutoRead(true), answer.waitMs(), MILLISECONDS);

@@ -1,7 +1,7 @@
 package io.chronik.server.net.listener;
 
-import io.chronik.server.net.Admission;
-import io.chronik.server.net.Login;
+import io.chronik.server.net.ConnectionAdmission;
+import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.tls.Encryption;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -11,26 +11,30 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 /// @param encryption whether TLS comes first
 /// @param login who a client is, when its certificate does not say so
 /// @param admission who may connect
-public record ListenerSecurity(SecurityProtocol protocol, Encryption encryption, Login login, Admission admission) {
+public record ListenerSecurity(
+        SecurityProtocol protocol,
+        Encryption encryption,
+        ConnectionAuthenticator authenticator,
+        ConnectionAdmission admission) {
     /// Nothing: everybody is anonymous, and every byte is taken as it comes.
     public static final ListenerSecurity NONE =
-            new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, Login.NONE);
+            new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, ConnectionAuthenticator.NONE);
 
     /// Anybody may connect.
-    public ListenerSecurity(SecurityProtocol protocol, Encryption encryption, Login login) {
-        this(protocol, encryption, login, Admission.ANYBODY);
+    public ListenerSecurity(SecurityProtocol protocol, Encryption encryption, ConnectionAuthenticator login) {
+        this(protocol, encryption, login, ConnectionAdmission.ANYBODY);
     }
 
     /// Without TLS.
-    public ListenerSecurity(SecurityProtocol protocol, Login login) {
+    public ListenerSecurity(SecurityProtocol protocol, ConnectionAuthenticator login) {
         this(protocol, Encryption.NONE, login);
     }
 
-    public ListenerSecurity withLogin(Login before) {
+    public ListenerSecurity withAuthenticator(ConnectionAuthenticator before) {
         return new ListenerSecurity(protocol, encryption, before, admission);
     }
 
-    public ListenerSecurity withAdmission(Admission before) {
-        return new ListenerSecurity(protocol, encryption, login, before);
+    public ListenerSecurity withAdmission(ConnectionAdmission before) {
+        return new ListenerSecurity(protocol, encryption, authenticator, before);
     }
 }

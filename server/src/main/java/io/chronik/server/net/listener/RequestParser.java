@@ -54,7 +54,7 @@ final class RequestParser {
         short version = header.apiVersion();
         if (api == ApiKeys.API_VERSIONS && !header.isApiVersionSupported())
             return new ApiVersionsRequest(new ApiVersionsRequestData(), (short) 0, version);
-        if (!handler.serves(api, version)) throw new BadRequest(handler.refusal(), header);
+        if (!handler.serves(api, version)) throw new BadRequest(handler.rejectionReason(), header);
         return servedBody(header, rest);
     }
 

@@ -14,19 +14,19 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
         /// Before anything passes through TLS. Returns how long the handshake may take.
         long onBegin();
 
-        void onKnown(KafkaPrincipal principal);
+        void onAuthenticated(KafkaPrincipal principal);
 
         /// Whether it has been closed for a reason that was told.
-        boolean isSentAway();
+        boolean isEvicted();
     }
 
-    private final Handshakes shared;
+    private final TlsHandshakeContext shared;
     private final String listener;
     private final InetAddress peer;
     private final Owner owner;
     private boolean over;
 
-    public TlsHandshake(Handshakes shared, String listener, InetAddress peer, Owner owner) {
+    public TlsHandshake(TlsHandshakeContext shared, String listener, InetAddress peer, Owner owner) {
         this.shared = shared;
         this.listener = listener;
         this.peer = peer;
@@ -67,7 +67,7 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
             KafkaPrincipal principal =
                     shared.encryption().principal(tls.engine().getSession(), peer, listener);
             over = true;
-            owner.onKnown(principal);
+            owner.onAuthenticated(principal);
             context.pipeline().remove(this);
         } catch (RuntimeException e) {
             refuse(context, String.valueOf(e.getMessage()));
@@ -88,7 +88,7 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
 
     /// Once; later calls only close.
     void refuse(ChannelHandlerContext context, String reason) {
-        if (!over && !owner.isSentAway()) shared.refusals().add(peer, reason);
+        if (!over && !owner.isEvicted()) shared.refusals().add(peer, reason);
         over = true;
         var _ = context.close();
     }

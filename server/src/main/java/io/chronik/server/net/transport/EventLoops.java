@@ -1,7 +1,7 @@
 package io.chronik.server.net.transport;
 
 import io.chronik.base.Lane;
-import io.chronik.server.net.tls.OutgoingTls;
+import io.chronik.server.net.tls.OutboundTls;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -67,11 +67,11 @@ public final class EventLoops implements AutoCloseable {
 
     /// One of the threads, to open connections from. `resolver` looks host names up, which may block.
     public Dialer dialer(Executor resolver) {
-        return dialer(resolver, OutgoingTls.NONE);
+        return dialer(resolver, OutboundTls.NONE);
     }
 
     /// The same with connections that `tls` may encrypt.
-    public Dialer dialer(Executor resolver, OutgoingTls tls) {
+    public Dialer dialer(Executor resolver, OutboundTls tls) {
         return new NettyDialer(group.next(), clientChannel(), resolver, tls);
     }
 

@@ -1,8 +1,8 @@
 package io.chronik.server.net.transport;
 
 import io.chronik.server.config.HostPort;
-import io.chronik.server.logging.LogGate;
-import io.chronik.server.net.tls.OutgoingTls;
+import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.server.net.tls.OutboundTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -28,13 +28,13 @@ final class NettyDialer implements Dialer {
     private final EventLoop loop;
     private final Class<? extends Channel> channelType;
     private final Executor resolver;
-    private final OutgoingTls tls;
+    private final OutboundTls tls;
     /// Of its own, so that what is said of one node does not hide another.
-    private final LogGate failures = new LogGate(LOG, Level.WARN);
+    private final RateLimitedLogger failures = new RateLimitedLogger(LOG, Level.WARN);
     /// Whether the next connection tries the way that is not preferred. On the loop.
     private boolean otherWay;
 
-    NettyDialer(EventLoop loop, Class<? extends Channel> channelType, Executor resolver, OutgoingTls tls) {
+    NettyDialer(EventLoop loop, Class<? extends Channel> channelType, Executor resolver, OutboundTls tls) {
         this.loop = loop;
         this.channelType = channelType;
         this.resolver = resolver;
@@ -74,8 +74,8 @@ final class NettyDialer implements Dialer {
     }
 
     @Override
-    public Wire open(HostPort address, int maxFrameBytes, Wire.Events events) {
-        NettyWire wire = new NettyWire(maxFrameBytes, events);
+    public OutboundConnection open(HostPort address, int maxFrameBytes, OutboundConnection.Events events) {
+        NettyOutboundConnection wire = new NettyOutboundConnection(maxFrameBytes, events);
         if (isLiteral(address.host())) execute(() -> connect(resolved(address), wire));
         else
             resolver.execute(() -> {
@@ -97,7 +97,7 @@ final class NettyDialer implements Dialer {
         }
     }
 
-    private void connect(InetSocketAddress address, NettyWire wire) {
+    private void connect(InetSocketAddress address, NettyOutboundConnection wire) {
         if (address.isUnresolved()) {
             wire.failed(new UnknownHostException(address.getHostString()));
             return;
@@ -114,7 +114,7 @@ final class NettyDialer implements Dialer {
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MS)
-                .handler(wire.initializer(encrypted ? tls : OutgoingTls.NONE, failures, () -> otherWay = false))
+                .handler(wire.initializer(encrypted ? tls : OutboundTls.NONE, failures, () -> otherWay = false))
                 .connect(address);
         connecting.addListener((ChannelFuture done) -> {
             Throwable failure = done.cause();

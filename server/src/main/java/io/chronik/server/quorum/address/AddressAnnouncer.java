@@ -68,12 +68,13 @@ public final class AddressAnnouncer {
     }
 
     private void announceTo(HostPort peer) {
-        var request = Announcements.request(member.identity, addresses.self().address(), member.listener);
+        var request =
+                AddressAnnouncements.request(member.identity, addresses.self().address(), member.listener);
         var _ = peers.to(peer, Purpose.PROBE)
                 .send(new UpdateRaftVoterRequest.Builder(request), TIMEOUT_MS)
                 .thenAccept(answer -> {
                     answer.release().run();
-                    Announcements.named(((UpdateRaftVoterResponse) answer.body()).data())
+                    AddressAnnouncements.named(((UpdateRaftVoterResponse) answer.body()).data())
                             .ifPresent(addresses::onAnnounced);
                 });
     }

@@ -30,8 +30,8 @@ public final class AddressBook {
     ///
     /// @param listed the other nodes by id (`--cluster`)
     /// @param members addresses of nodes whose ids are not given (`--join`)
-    public record Given(Map<Integer, HostPort> listed, List<HostPort> members) {
-        public static final Given NOTHING = new Given(Map.of(), List.of());
+    public record Configured(Map<Integer, HostPort> listed, List<HostPort> members) {
+        public static final Configured NOTHING = new Configured(Map.of(), List.of());
 
         Set<HostPort> all() {
             Set<HostPort> all = new LinkedHashSet<>(new TreeMap<>(listed).values());
@@ -43,14 +43,15 @@ public final class AddressBook {
     private record Announcement(HostPort address, long untilMs) {}
 
     private final NodeAddress self;
-    private final Given given;
+    private final Configured given;
     private final boolean copy;
     private final LongSupplier clockMs;
     private final Set<NodeAddress> former;
     private final Map<Integer, Announcement> announced = new TreeMap<>();
 
     /// `copy`: a node with this cluster id and node id still runs at this node's former address.
-    AddressBook(NodeAddress self, Given given, Collection<NodeAddress> former, boolean copy, LongSupplier clockMs) {
+    AddressBook(
+            NodeAddress self, Configured given, Collection<NodeAddress> former, boolean copy, LongSupplier clockMs) {
         this.self = self;
         this.given = given;
         this.former = new LinkedHashSet<>(former);
@@ -60,7 +61,7 @@ public final class AddressBook {
 
     /// Of a node that has never moved.
     public static AddressBook unmoved(NodeAddress self, LongSupplier clockMs) {
-        return new AddressBook(self, Given.NOTHING, List.of(), false, clockMs);
+        return new AddressBook(self, Configured.NOTHING, List.of(), false, clockMs);
     }
 
     /// Where to contact the node whose address in the metadata is `stored`; empty if it must not be contacted yet.

@@ -58,11 +58,11 @@ public final class MetadataDirectory {
 
     /// Who the node is; empty when the directory is new.
     ///
-    /// @throws DataDirectoryRefused when the directory is another node's, or part of it is missing
+    /// @throws UnusableDataDirectory when the directory is another node's, or part of it is missing
     public synchronized Optional<NodeIdentity> identity(int nodeId) {
         Optional<NodeProperties> found = NodeProperties.read(dataDir, nodeId);
         if (found.isPresent() && !hasLog(found.get())) {
-            throw new DataDirectoryRefused("the metadata log " + log() + " is missing, but " + dataDir
+            throw new UnusableDataDirectory("the metadata log " + log() + " is missing, but " + dataDir
                     + " was in use; restore it from a backup, or use an empty --data-dir");
         }
         properties = found.orElse(null);
@@ -94,14 +94,15 @@ public final class MetadataDirectory {
 
     /// The node's identity; on the first start it becomes the only member of the new cluster `clusterIdWhenNew`.
     ///
-    /// @throws DataDirectoryRefused when the directory is another node's, or part of it is missing
+    /// @throws UnusableDataDirectory when the directory is another node's, or part of it is missing
     public NodeIdentity open(int nodeId, String clusterIdWhenNew, RaftSettings settings) {
-        return identity(nodeId).orElseGet(() -> found(nodeId, clusterIdWhenNew, settings, List.of()));
+        return identity(nodeId).orElseGet(() -> bootstrap(nodeId, clusterIdWhenNew, settings, List.of()));
     }
 
     /// Makes the node the first member of the new cluster `clusterId`, in which `others` vote too. The directory is
     /// new.
-    public synchronized NodeIdentity found(int nodeId, String clusterId, RaftSettings settings, List<NewNode> others) {
+    public synchronized NodeIdentity bootstrap(
+            int nodeId, String clusterId, RaftSettings settings, List<BootstrapNode> others) {
         NodeIdentity identity = new NodeIdentity(clusterId, nodeId, directoryId());
         begin(NodeProperties.ofFounder(identity), () -> writeFirstSnapshot(identity, settings, others));
         return identity;
@@ -116,7 +117,7 @@ public final class MetadataDirectory {
 
     /// Forgets the metadata, keeping the files for whoever wants to look, and goes on as a directory that nobody has
     /// seen: it has no votes to give twice, and it joins its cluster anew.
-    public synchronized NodeIdentity startOver() {
+    public synchronized NodeIdentity reset() {
         NodeIdentity old = known().identity();
         NodeIdentity identity = new NodeIdentity(old.clusterId(), old.nodeId(), Uuid.randomUuid());
         try {
@@ -132,8 +133,8 @@ public final class MetadataDirectory {
     }
 
     /// Whether the cluster began with this directory, perhaps as its only node.
-    public synchronized boolean founded() {
-        return known().founded();
+    public synchronized boolean bootstrapped() {
+        return known().bootstrapped();
     }
 
     public synchronized boolean wasVoter() {
@@ -203,14 +204,14 @@ public final class MetadataDirectory {
         }
     }
 
-    private void writeFirstSnapshot(NodeIdentity identity, RaftSettings settings, List<NewNode> others) {
+    private void writeFirstSnapshot(NodeIdentity identity, RaftSettings settings, List<BootstrapNode> others) {
         List<DynamicVoter> voters = new ArrayList<>();
         voters.add(new DynamicVoter(
                 identity.directoryId(),
                 identity.nodeId(),
                 settings.address().getHostString(),
                 settings.address().getPort()));
-        for (NewNode other : others) {
+        for (BootstrapNode other : others) {
             voters.add(new DynamicVoter(
                     other.directoryId(),
                     other.id(),
@@ -229,7 +230,7 @@ public final class MetadataDirectory {
     /// A founder has a snapshot at any time, and a voter its votes; who only follows may have nothing yet.
     private boolean hasLog(NodeProperties found) {
         if (!Files.isDirectory(log())) return false;
-        if (!found.founded()) return !found.wasVoter() || Files.exists(quorumState());
+        if (!found.bootstrapped()) return !found.wasVoter() || Files.exists(quorumState());
         try (Stream<Path> files = Files.list(log())) {
             return files.anyMatch(file -> file.toString().endsWith(Snapshots.SUFFIX));
         } catch (IOException e) {
@@ -243,7 +244,7 @@ public final class MetadataDirectory {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(log())) {
             for (Path file : files) {
                 if (!file.getFileName().toString().startsWith(SNAPSHOT_OF_THE_BEGINNING)) {
-                    throw new DataDirectoryRefused("there is a metadata log in " + log() + ", but no "
+                    throw new UnusableDataDirectory("there is a metadata log in " + log() + ", but no "
                             + NodeProperties.FILE_NAME + " in " + dataDir + "; restore that file from a backup");
                 }
             }

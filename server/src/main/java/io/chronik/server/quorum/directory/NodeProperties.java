@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Version 1 knew single nodes only: founded and voters.
 public record NodeProperties(
-        NodeIdentity identity, boolean founded, boolean wasVoter, long registeredEpoch, AddressHistory addresses) {
+        NodeIdentity identity, boolean bootstrapped, boolean wasVoter, long registeredEpoch, AddressHistory addresses) {
     public static final String FILE_NAME = "node.properties";
     private static final int NEWEST_VERSION = 2;
 
@@ -58,27 +58,27 @@ public record NodeProperties(
     }
 
     NodeProperties asVoter() {
-        return new NodeProperties(identity, founded, true, registeredEpoch, addresses);
+        return new NodeProperties(identity, bootstrapped, true, registeredEpoch, addresses);
     }
 
     NodeProperties registeredAt(long epoch) {
-        return new NodeProperties(identity, founded, wasVoter, epoch, addresses);
+        return new NodeProperties(identity, bootstrapped, wasVoter, epoch, addresses);
     }
 
     NodeProperties with(AddressHistory history) {
-        return new NodeProperties(identity, founded, wasVoter, registeredEpoch, history);
+        return new NodeProperties(identity, bootstrapped, wasVoter, registeredEpoch, history);
     }
 
     /// What is in `dataDir`; empty when the directory is new.
     ///
-    /// @throws DataDirectoryRefused when it belongs to another node, or the file can't be understood
+    /// @throws UnusableDataDirectory when it belongs to another node, or the file can't be understood
     public static Optional<NodeProperties> read(Path dataDir, int nodeId) {
         Path file = dataDir.resolve(FILE_NAME);
         if (!Files.exists(file)) return Optional.empty();
         NodeProperties found = parse(file, load(file));
         int owner = found.identity().nodeId();
         if (owner != nodeId) {
-            throw new DataDirectoryRefused("data directory " + dataDir + " belongs to node " + owner + ", not to node "
+            throw new UnusableDataDirectory("data directory " + dataDir + " belongs to node " + owner + ", not to node "
                     + nodeId + "; use --node-id " + owner + " or another --data-dir");
         }
         return Optional.of(found);
@@ -86,10 +86,10 @@ public record NodeProperties(
 
     /// Fails unless `found` belongs to the cluster `clusterId`.
     ///
-    /// @throws DataDirectoryRefused otherwise
+    /// @throws UnusableDataDirectory otherwise
     public static void checkCluster(Path dataDir, NodeIdentity found, String clusterId) {
         if (!found.clusterId().equals(clusterId)) {
-            throw new DataDirectoryRefused("data directory " + dataDir + " belongs to cluster " + found.clusterId()
+            throw new UnusableDataDirectory("data directory " + dataDir + " belongs to cluster " + found.clusterId()
                     + ", not to cluster " + clusterId + "; use another --data-dir");
         }
     }
@@ -101,7 +101,7 @@ public record NodeProperties(
                 + "cluster.id=" + identity.clusterId() + "\n"
                 + "node.id=" + identity.nodeId() + "\n"
                 + "directory.id=" + identity.directoryId() + "\n"
-                + "founded=" + founded + "\n"
+                + "founded=" + bootstrapped + "\n"
                 + "was.voter=" + wasVoter + "\n"
                 + "registered.epoch=" + registeredEpoch + "\n";
         if (addresses.own() != null) text += "internal.address=" + addresses.own() + "\n";
@@ -135,7 +135,7 @@ public record NodeProperties(
         try {
             properties.load(new StringReader(Files.readString(file)));
         } catch (IOException | IllegalArgumentException e) {
-            throw new DataDirectoryRefused("can't read " + file + ": " + e.getMessage(), e);
+            throw new UnusableDataDirectory("can't read " + file + ": " + e.getMessage(), e);
         }
         return properties;
     }
@@ -143,7 +143,7 @@ public record NodeProperties(
     private static NodeProperties parse(Path file, Properties properties) {
         String version = property(file, properties, "version");
         if (!version.equals("1") && !version.equals("2")) {
-            throw new DataDirectoryRefused(file + " has version " + version
+            throw new UnusableDataDirectory(file + " has version " + version
                     + ", which this version of Chronik does not know; start it with the newer Chronik that wrote it");
         }
         try {
@@ -159,7 +159,7 @@ public record NodeProperties(
                     Long.parseLong(property(file, properties, "registered.epoch")),
                     addresses(properties));
         } catch (IllegalArgumentException e) {
-            throw new DataDirectoryRefused(file + " is damaged: " + e.getMessage() + "; restore it from a backup", e);
+            throw new UnusableDataDirectory(file + " is damaged: " + e.getMessage() + "; restore it from a backup", e);
         }
     }
 
@@ -184,7 +184,7 @@ public record NodeProperties(
     private static String property(Path file, Properties properties, String name) {
         @Nullable String value = properties.getProperty(name);
         if (value == null || value.isBlank()) {
-            throw new DataDirectoryRefused(file + " is damaged: " + name + " is missing; restore it from a backup");
+            throw new UnusableDataDirectory(file + " is damaged: " + name + " is missing; restore it from a backup");
         }
         return value.trim();
     }

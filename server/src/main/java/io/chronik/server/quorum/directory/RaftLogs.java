@@ -3,7 +3,7 @@ package io.chronik.server.quorum.directory;
 import io.chronik.log.Disk;
 import io.chronik.log.LogThreads;
 import io.chronik.server.quorum.RaftSettings;
-import io.chronik.server.quorum.raft.OwnRaftLog;
+import io.chronik.server.quorum.raft.ChronikRaftLog;
 import org.apache.kafka.raft.RaftLog;
 
 /// Opens the metadata log: the one place that says which implementation it is.
@@ -12,7 +12,7 @@ public final class RaftLogs {
 
     /// Recovers the log first; blocks on the disk.
     public static RaftLog open(Disk disk, MetadataDirectory directory, RaftSettings.Sizes sizes) {
-        return OwnRaftLog.open(
+        return ChronikRaftLog.open(
                 disk, directory.log(), sizes.segmentBytes(), sizes.retentionBytes(), LogThreads.ofPlatform());
     }
 }

@@ -8,16 +8,16 @@ import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
+import io.chronik.server.quorum.address.AddressAnnouncements;
 import io.chronik.server.quorum.address.AddressBook;
-import io.chronik.server.quorum.address.Announcements;
 import io.chronik.server.quorum.address.NodeAddress;
-import io.chronik.server.quorum.directory.DataDirectoryRefused;
 import io.chronik.server.quorum.directory.MetadataDirectory;
 import io.chronik.server.quorum.directory.RaftEntry;
 import io.chronik.server.quorum.directory.RaftLogs;
 import io.chronik.server.quorum.directory.RecoveredLog;
-import io.chronik.server.quorum.raft.PatientDisk;
-import io.chronik.server.quorum.transport.QuorumWait;
+import io.chronik.server.quorum.directory.UnusableDataDirectory;
+import io.chronik.server.quorum.raft.WaitForSpaceDisk;
+import io.chronik.server.quorum.transport.NoControllerDiagnosis;
 import io.chronik.server.quorum.transport.RaftPeers;
 import io.chronik.server.quorum.transport.RaftRecords;
 import io.chronik.server.quorum.transport.RoutedTransport;
@@ -90,7 +90,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final AppliedImage image;
     private final Consumer<Throwable> onFatal;
     private final KafkaScheduler background;
-    private final PatientDisk disk = new PatientDisk(new FileDisk());
+    private final WaitForSpaceDisk disk = new WaitForSpaceDisk(new FileDisk());
     private final RaftLog log;
     private final KafkaRaftClient<RaftEntry> client;
     private final Proposals proposals;
@@ -98,8 +98,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final Metrics metrics;
     private final AppliedIndex applied = new AppliedIndex();
     private final AtomicInteger correlationIds = new AtomicInteger();
-    private final Succession succession = new Succession();
-    private final PeerMessageGuard guard = new PeerMessageGuard(new PatientQueue(), this::role);
+    private final ElectionOrder succession = new ElectionOrder();
+    private final PeerMessageGuard guard = new PeerMessageGuard(new BackoffMessageQueue(), this::role);
     private final Thread thread;
     /// End of the log when this directory was first seen to be a voter; of the Raft thread, as the next one.
     private long voterSince = NEVER;
@@ -163,7 +163,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
 
     public void start(Events events) {
         remembered = directory.wasVoter();
-        client.register(new Follower(events));
+        client.register(new CommitListener(events));
         transport.watch(this);
         thread.start();
     }
@@ -199,10 +199,10 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         } catch (InvalidRequestException refused) {
             return CompletableFuture.failedStage(refused);
         }
-        Optional<NodeAddress> announced = Announcements.sender(request, identity.clusterId());
+        Optional<NodeAddress> announced = AddressAnnouncements.sender(request, identity.clusterId());
         if (announced.isPresent()) {
             addresses.onAnnounced(announced.get());
-            return CompletableFuture.completedStage(Announcements.response(addresses.self()));
+            return CompletableFuture.completedStage(AddressAnnouncements.response(addresses.self()));
         }
         return client.handle(new RaftRequest.Inbound(
                         ListenerName.normalised(fromListener),
@@ -222,7 +222,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
 
     /// The library itself notices only silence. So this node tells itself, in the leader's place, that the leader
     /// leaves: that is what a leader which stops says, and it shortens the wait of this node to its turn in the
-    /// [succession][Succession]. A majority that still hears the leader refuses the election, whoever begins it.
+    /// [succession][ElectionOrder]. A majority that still hears the leader refuses the election, whoever begins it.
     @Override
     public void onLeaderGone(Leader gone) {
         LeaderAndEpoch present = client.leaderAndEpoch();
@@ -262,18 +262,18 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     /// Why this node has no controller, for an operator; empty if it leads, or the leader has served its last request.
     public Optional<String> missingController() {
         Leader known = leader;
-        List<QuorumWait.Contact> contacts = transport.contacts();
+        List<NoControllerDiagnosis.Contact> contacts = transport.contacts();
         boolean isServed = contacts.stream()
-                .anyMatch(
-                        contact -> contact.nodeId() == known.nodeId() && contact.outcome() == QuorumWait.Outcome.LEADS);
+                .anyMatch(contact ->
+                        contact.nodeId() == known.nodeId() && contact.outcome() == NoControllerDiagnosis.Outcome.LEADS);
         if (known.nodeId() == identity.nodeId() || isServed) return Optional.empty();
         // A voter asks all voters for their votes; any other node asks at the addresses that it has.
         boolean votes = ChronikRaftClients.isVoter(client);
-        List<QuorumWait.Contact> relevant = contacts.stream()
+        List<NoControllerDiagnosis.Contact> relevant = contacts.stream()
                 .filter(contact -> votes ? isVoter(contact.nodeId()) : contact.nodeId() < 0)
                 .filter(contact -> !contact.address().equals(addresses.self().address()))
                 .toList();
-        return Optional.of(new QuorumWait(votes, addresses.isCopy(), relevant).text());
+        return Optional.of(new NoControllerDiagnosis(votes, addresses.isCopy(), relevant).text());
     }
 
     /// The library's own measurements (`kafka_server_raftmetrics_…`).
@@ -331,7 +331,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private void checkListenerName() {
         QuorumState state = ChronikRaftClients.state(client);
         if (!state.isVoter() || state.isOnlyVoter() || isVoter(identity.nodeId())) return;
-        throw new DataDirectoryRefused("the internal listener of this node is named " + listener.value()
+        throw new UnusableDataDirectory("the internal listener of this node is named " + listener.value()
                 + ", but the cluster was bootstrapped with another name; set controller.listener.names to that name"
                 + " on all nodes");
     }
@@ -365,7 +365,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     /// voters of the time when this node stopped. A voter is also found by the leader, who only follows is not.
     private List<InetSocketAddress> bootstrap(RaftSettings settings) {
         Set<InetSocketAddress> members = new LinkedHashSet<>(settings.bootstrap());
-        boolean alone = directory.founded() && members.isEmpty();
+        boolean alone = directory.bootstrapped() && members.isEmpty();
         if (!alone) {
             RecoveredLog.otherVoters(log, identity, settings.listener()).stream()
                     .map(NodeAddress::address)
@@ -414,10 +414,10 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     }
 
     /// Takes what the library delivers, on its thread.
-    private final class Follower implements RaftClient.Listener<RaftEntry> {
+    private final class CommitListener implements RaftClient.Listener<RaftEntry> {
         private final Events events;
 
-        Follower(Events events) {
+        CommitListener(Events events) {
             this.events = events;
         }
 

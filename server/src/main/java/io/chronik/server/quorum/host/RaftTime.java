@@ -1,20 +1,21 @@
 package io.chronik.server.quorum.host;
 
-import io.chronik.server.liveness.SilenceClock;
+import io.chronik.server.liveness.LoadAwareClock;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Time;
 
-/// The time that Kafka's Raft client sees: the wall clock, less what the [SilenceClock] has not counted. The client has
+/// The time that Kafka's Raft client sees: the wall clock, less what the [LoadAwareClock] has not counted. The client
+/// has
 /// one clock for its fetch, election, check-quorum and request timeouts, so this extends all of them alike. Any thread.
 final class RaftTime implements Time {
-    private final SilenceClock clock;
+    private final LoadAwareClock clock;
     private final LongSupplier monotonicMs;
     private volatile LongSupplier behindMs = this::uncountedMs;
 
-    RaftTime(SilenceClock clock, LongSupplier monotonicMs) {
+    RaftTime(LoadAwareClock clock, LongSupplier monotonicMs) {
         this.clock = clock;
         this.monotonicMs = monotonicMs;
     }

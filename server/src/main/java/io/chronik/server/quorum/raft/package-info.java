@@ -1,5 +1,5 @@
 /// What Kafka's Raft library keeps on disk, on our own log and our own port to the disk. Start reading at
-/// [OwnRaftLog][io.chronik.server.quorum.raft.OwnRaftLog].
+/// [ChronikRaftLog][io.chronik.server.quorum.raft.ChronikRaftLog].
 @NullMarked
 package io.chronik.server.quorum.raft;
 

@@ -12,16 +12,16 @@ public record MeteredTransport(RaftTransport transport, Meter meter) implements 
 
     /// Called on any thread.
     public interface Meter {
-        void onAsked(ApiMessage request);
+        void onRequest(ApiMessage request);
 
-        void onAnswered(ApiMessage answer);
+        void onResponse(ApiMessage answer);
     }
 
     @Override
     public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
-        meter.onAsked(request.data());
+        meter.onRequest(request.data());
         return transport.send(request).thenApply(answer -> {
-            meter.onAnswered(answer.data());
+            meter.onResponse(answer.data());
             return answer;
         });
     }

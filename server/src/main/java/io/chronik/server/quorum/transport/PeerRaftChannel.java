@@ -2,7 +2,7 @@ package io.chronik.server.quorum.transport;
 
 import io.chronik.server.config.HostPort;
 import io.chronik.server.peer.PeerConnection;
-import io.chronik.server.peer.PeerConnection.PeerAnswer;
+import io.chronik.server.peer.PeerConnection.PeerResponse;
 import io.chronik.server.peer.PeerConnection.Reason;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.peer.PeerNetwork.Purpose;
@@ -82,7 +82,7 @@ public final class PeerRaftChannel implements RaftTransport {
         }
     }
 
-    private static RaftResponse.Inbound inbound(RaftRequest.Outbound request, Node from, PeerAnswer answer) {
+    private static RaftResponse.Inbound inbound(RaftRequest.Outbound request, Node from, PeerResponse answer) {
         ApiMessage body;
         try {
             body = RaftRecords.copied(answer.body().data());

@@ -1,13 +1,13 @@
 package io.chronik.server.quorum.transport;
 
 import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.SilenceClock;
+import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.address.NodeAddress;
 
 /// How the Raft host reaches other nodes, where, and the clock by which it measures their silence.
-public record RaftPeers(RaftTransport transport, AddressBook addresses, SilenceClock clock) {
+public record RaftPeers(RaftTransport transport, AddressBook addresses, LoadAwareClock clock) {
     /// For a quorum of one.
     public static RaftPeers none(int nodeId, RaftSettings settings) {
         HostPort own = new HostPort(
@@ -15,6 +15,6 @@ public record RaftPeers(RaftTransport transport, AddressBook addresses, SilenceC
         return new RaftPeers(
                 new NoPeers(settings.listener()),
                 AddressBook.unmoved(new NodeAddress(nodeId, own), () -> 0),
-                SilenceClock.realTime());
+                LoadAwareClock.realTime());
     }
 }

@@ -2,11 +2,11 @@ package io.chronik.server.quorum.transport;
 
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.MetadataLog;
+import io.chronik.server.quorum.address.AddressAnnouncements;
 import io.chronik.server.quorum.address.AddressBook;
-import io.chronik.server.quorum.address.Announcements;
 import io.chronik.server.quorum.address.NodeAddress;
-import io.chronik.server.quorum.transport.QuorumWait.Contact;
-import io.chronik.server.quorum.transport.QuorumWait.Outcome;
+import io.chronik.server.quorum.transport.NoControllerDiagnosis.Contact;
+import io.chronik.server.quorum.transport.NoControllerDiagnosis.Outcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class RoutedTransport implements RaftTransport {
         Node wanted = request.destination();
         int id = wanted.id();
         // Whoever adds a voter says where it is.
-        if (Announcements.node(0, wanted.host(), wanted.port()).isEmpty()) return transport.send(request);
+        if (AddressAnnouncements.node(0, wanted.host(), wanted.port()).isEmpty()) return transport.send(request);
         HostPort stored = new HostPort(wanted.host(), wanted.port());
         Optional<HostPort> route = id < 0
                 ? Optional.of(stored).filter(addresses::mayContact)
@@ -68,7 +68,8 @@ public final class RoutedTransport implements RaftTransport {
     /// The leader's own word on where it is. A node that replays an old part of the log would look elsewhere.
     private void onFetched(FetchResponseData response) {
         for (FetchResponseData.NodeEndpoint leader : response.nodeEndpoints())
-            Announcements.node(leader.nodeId(), leader.host(), leader.port()).ifPresent(addresses::onAnnounced);
+            AddressAnnouncements.node(leader.nodeId(), leader.host(), leader.port())
+                    .ifPresent(addresses::onAnnounced);
     }
 
     /// This node's `response`, without a former address of the leader: a node with an empty disk would go there.
@@ -76,7 +77,7 @@ public final class RoutedTransport implements RaftTransport {
         if (!(response instanceof FetchResponseData fetch)) return response;
         FetchResponseData.NodeEndpointCollection current = new FetchResponseData.NodeEndpointCollection();
         for (FetchResponseData.NodeEndpoint leader : fetch.nodeEndpoints()) {
-            Announcements.node(leader.nodeId(), leader.host(), leader.port())
+            AddressAnnouncements.node(leader.nodeId(), leader.host(), leader.port())
                     .flatMap(addresses::route)
                     .ifPresent(address -> current.add(
                             leader.duplicate().setHost(address.host()).setPort(address.port())));

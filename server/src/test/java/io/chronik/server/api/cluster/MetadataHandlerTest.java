@@ -31,7 +31,7 @@ class MetadataHandlerTest {
     private final InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY.apply(new Command.CreateTopic(
             "orders", ORDERS, List.of(PartitionImage.fresh(List.of(1), List.of(1))), new TreeMap<>())));
     private final MetadataHandler handler =
-            new MetadataHandler(metadata, (_, _) -> Optional.empty(), new TopicCreation(metadata, false));
+            new MetadataHandler(metadata, (_, _) -> Optional.empty(), new AutoTopicCreator(metadata, false));
 
     private static MetadataRequestTopic topic(@Nullable String name, Uuid id) {
         return new MetadataRequestTopic().setName(name).setTopicId(id);

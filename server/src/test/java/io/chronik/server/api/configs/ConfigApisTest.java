@@ -443,9 +443,10 @@ class ConfigApisTest {
 
     private static AbstractResponse call(
             InMemoryMetadata metadata, NodeConfig node, ApiKeys api, int version, ApiMessage request) {
-        ApiHandler handler = Objects.requireNonNull(new ConfigApis(metadata, node, OwnSettings.NONE, Runnable::run)
-                .handlers()
-                .get(api));
+        ApiHandler handler =
+                Objects.requireNonNull(new ConfigApis(metadata, node, GeneratedSettings.NONE, Runnable::run)
+                        .handlers()
+                        .get(api));
         return RecordedRequest.ask(handler, api, (short) version, request);
     }
 

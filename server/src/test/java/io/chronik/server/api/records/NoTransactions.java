@@ -8,12 +8,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Coordinators that know of no transaction.
-public final class NoTransactions implements TransactionGate.Coordinators {
-    public static final TransactionGate GATE = new TransactionGate(new NoTransactions());
+public final class NoTransactions implements TransactionVerifier.Coordinators {
+    public static final TransactionVerifier GATE = new TransactionVerifier(new NoTransactions());
 
     @Override
     public CompletableFuture<Map<TopicPartition, Errors>> ask(
-            TransactionGate.Writer writer, Set<TopicPartition> partitions, boolean adds) {
+            TransactionVerifier.Writer writer, Set<TopicPartition> partitions, boolean adds) {
         return CompletableFuture.completedFuture(partitions.stream()
                 .collect(Collectors.toMap(partition -> partition, _ -> Errors.INVALID_PRODUCER_ID_MAPPING)));
     }

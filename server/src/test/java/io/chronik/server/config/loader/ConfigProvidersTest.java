@@ -9,7 +9,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Placeholder;
 import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.validation.ConfigChangeCheck;
+import io.chronik.server.config.validation.DynamicConfigValidator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +153,7 @@ class ConfigProvidersTest {
     @Test
     void dynamicChangesWithPlaceholdersAreRejected() {
         ConfigChange change = new ConfigChange("super.users", AlterConfigOp.OpType.SET, "User:${env:SECRET}");
-        assertThat(new ConfigChangeCheck(catalog, load())
+        assertThat(new DynamicConfigValidator(catalog, load())
                         .problem(ClusterImage.EMPTY, ClusterImage.ALL_NODES, List.of(change), false))
                 .hasValueSatisfying(error -> assertThat(error.message()).contains("send the value itself"));
         assertThat(catalog.problem(ConfigResource.Type.GROUP, "streams.assignor.name", "${env:SECRET}"))

@@ -8,7 +8,7 @@ import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.validation.MachineName;
+import io.chronik.server.config.validation.LocalHostName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class ListenerDefaultsTest {
     @Test
     void onAllInterfacesThatIsTheMachinesName() {
         String[] settings = {"advertised.listeners=PLAINTEXT://:19092", "listeners=PLAINTEXT://:9092", ALLOW};
-        MachineName.canonical()
+        LocalHostName.canonical()
                 .ifPresentOrElse(
                         name -> assertThat(client(load(settings)).advertised()).isEqualTo(new HostPort(name, 19092)),
                         () -> assertThatThrownBy(() -> load(settings)).hasMessageContaining("does not resolve"));
@@ -102,7 +102,7 @@ class ListenerDefaultsTest {
     @Test
     void bootstrapServersMayRepeatTheVoters() {
         NodeConfig config = load(TWO, "controller.quorum.bootstrap.servers=127.0.0.1:9093,127.0.0.1:9193");
-        assertThat(config.cluster().founders()).containsOnlyKeys(1, 2);
+        assertThat(config.cluster().initialVoters()).containsOnlyKeys(1, 2);
     }
 
     @Test
@@ -121,7 +121,7 @@ class ListenerDefaultsTest {
                 .anyMatch(line -> line.contains("a cluster of its own"));
 
         Files.createFile(data.resolve("node.properties"));
-        assertThat(load(settings).cluster().foundsAlone()).isTrue();
+        assertThat(load(settings).cluster().bootstrapsAlone()).isTrue();
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.config.validation.ConfigChangeCheck;
+import io.chronik.server.config.validation.DynamicConfigValidator;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -99,7 +99,7 @@ class ReportedSettingsTest {
     @ParameterizedTest
     @CsvSource({"super.users, User:ann", "unclean.leader.election.enable, true"})
     void aDynamicSettingThatWouldHaveNoEffectOnOneNodeIsRejected(String name, String value) {
-        ConfigChangeCheck check = new ConfigChangeCheck(catalog, load(Map.of()));
+        DynamicConfigValidator check = new DynamicConfigValidator(catalog, load(Map.of()));
         List<ConfigChange> change = List.of(new ConfigChange(name, AlterConfigOp.OpType.SET, value));
         assertThat(check.problem(ClusterImage.EMPTY, ClusterImage.ALL_NODES, change, false))
                 .isEmpty();

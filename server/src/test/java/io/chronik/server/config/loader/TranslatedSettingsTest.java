@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.config.sasl.JaasText;
+import io.chronik.server.config.sasl.JaasEntry;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// Settings of older releases and of images that have a counterpart.
 class TranslatedSettingsTest {
     @Test
-    void bitnamisUsersAuthenticateWithPlain() throws JaasText.Malformed {
+    void bitnamisUsersAuthenticateWithPlain() throws JaasEntry.Malformed {
         // When
         NodeConfig config = load(Map.of(
                 "KAFKA_CFG_LISTENERS", "CLIENT://:9092",
@@ -24,7 +24,7 @@ class TranslatedSettingsTest {
 
         // Then
         String jaas = config.settings().set().getOrDefault("listener.name.client.plain.sasl.jaas.config", "");
-        assertThat(JaasText.parse(jaas).options())
+        assertThat(JaasEntry.parse(jaas).options())
                 .isEqualTo(Map.of("user_ann", "tulips", "user_bob@example", "a\"b\\c"));
         assertThat(config.settings().list("sasl.enabled.mechanisms")).contains("PLAIN");
         assertThat(config.notices()).noneMatch(line -> line.contains("tulips"));

@@ -198,9 +198,9 @@ class SaslListenersTest {
         List<String> listed = new ArrayList<>();
 
         // When
-        new SaslRules(own, "A", system, unlisted, new ArrayList<>()).read(false, JaasFile.NONE);
+        new SaslConfigParser(own, "A", system, unlisted, new ArrayList<>()).read(false, JaasFile.NONE);
         system.setProperty(ALLOWED_URLS, "http://key_cloak:8080/certs");
-        new SaslRules(own, "A", system, listed, new ArrayList<>()).read(false, JaasFile.NONE);
+        new SaslConfigParser(own, "A", system, listed, new ArrayList<>()).read(false, JaasFile.NONE);
 
         // Then
         assertThat(unlisted).singleElement().asString().contains("uses http://", ALLOWED_URLS);

@@ -3,7 +3,7 @@ package io.chronik.server.net.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.frame.FrameReader.Frame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -18,7 +18,7 @@ class FrameReaderTest {
     private final MemoryBudget budget = new MemoryBudget(1 << 20);
 
     private FrameReader reader() {
-        return new FrameReader(NetSettings.defaults(), budget, UnpooledByteBufAllocator.DEFAULT);
+        return new FrameReader(NetworkSettings.defaults(), budget, UnpooledByteBufAllocator.DEFAULT);
     }
 
     private static ByteBuf stream(int... sizes) {

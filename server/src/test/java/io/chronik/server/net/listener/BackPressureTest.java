@@ -3,7 +3,7 @@ package io.chronik.server.net.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.NoLeaks;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
@@ -58,7 +58,7 @@ class BackPressureTest {
     void repliesLeaveInRequestOrderWhateverTheOrderOfTheAnswers() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
                 RawClient client = server.client();
                 ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int i = 0; i < 50; i++) client.send(PING, i);
@@ -76,7 +76,7 @@ class BackPressureTest {
     void aRequestWithoutAReplyDoesNotHoldUpTheNext() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
                 RawClient client = server.client()) {
             for (int i = 0; i < 3; i++) client.send(PING, i);
             Awaitility.await().until(() -> held.size() == 3);
@@ -94,7 +94,7 @@ class BackPressureTest {
     void hangingUpInsteadOfAnAnswerSendsWhatCameBefore() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
                 RawClient client = server.client()) {
             for (int i = 0; i < 2; i++) client.send(PING, i);
             Awaitility.await().until(() -> held.size() == 2);
@@ -118,7 +118,7 @@ class BackPressureTest {
             handled.add(request.header().correlationId());
             request.reply(big);
         };
-        try (TestServer server = new TestServer(NetSettings.defaults(), handler);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler);
                 RawClient silent = new RawClient(server.listener.address(), 16 * 1024);
                 RawClient other = server.client()) {
             // When
@@ -147,7 +147,7 @@ class BackPressureTest {
     void requestsInFlightAreBounded() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults().withMaxInFlight(4), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults().withMaxInFlight(4), held::add);
                 RawClient client = server.client()) {
             for (int i = 0; i < 10; i++) client.send(PING, i);
             Awaitility.await().until(() -> held.size() == 4);
@@ -170,7 +170,7 @@ class BackPressureTest {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
         ProduceRequest request = produce(100_000);
-        try (TestServer server = new TestServer(NetSettings.defaults().withRequestMemory(150_000), held::add)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults().withRequestMemory(150_000), held::add)) {
             List<RawClient> clients = new ArrayList<>();
             for (int i = 0; i < 8; i++) clients.add(server.client());
             List<Thread> senders = new ArrayList<>();
@@ -225,7 +225,7 @@ class BackPressureTest {
             request.reply(new ProduceResponse(new ProduceResponseData()));
         };
         for (boolean epoll : new boolean[] {true, false}) {
-            try (TestServer server = new TestServer(EventLoops.start(1, epoll), NetSettings.defaults(), handler);
+            try (TestServer server = new TestServer(EventLoops.start(1, epoll), NetworkSettings.defaults(), handler);
                     RawClient client = server.client()) {
                 // When
                 client.send(produce(3_000_000), 1).receive();
@@ -241,7 +241,7 @@ class BackPressureTest {
     void answersAfterTheConnectionIsGoneGiveTheirMemoryBack() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add)) {
             CountDownLatch closed = new CountDownLatch(1);
             try (RawClient client = server.client()) {
                 client.send(produce(1000), 1).send(produce(1000), 2);
@@ -263,7 +263,7 @@ class BackPressureTest {
         RequestHandler handler = _ -> {
             throw new StackOverflowError();
         };
-        try (TestServer server = new TestServer(NetSettings.defaults(), handler);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler);
                 RawClient client = server.client()) {
             // When
             ApiVersionsResponse reply =

@@ -2,7 +2,7 @@ package io.chronik.server.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.NoLeaks;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.frame.BadFrame;
@@ -27,7 +27,7 @@ class BadFramesTest {
 
     @BeforeEach
     void start() throws Exception {
-        server = new TestServer(NetSettings.defaults().withTimes(60_000, 200), TestServer.versions());
+        server = new TestServer(NetworkSettings.defaults().withTimes(60_000, 200), TestServer.versions());
         other = server.client();
     }
 
@@ -41,7 +41,8 @@ class BadFramesTest {
     @Test
     void aSizeOutOfRangeEndsTheConnectionAtOnce() throws Exception {
         for (int size :
-                new int[] {-1, 0, Integer.MIN_VALUE, Integer.MAX_VALUE, NetSettings.DEFAULT_MAX_REQUEST_BYTES + 1}) {
+                new int[] {-1, 0, Integer.MIN_VALUE, Integer.MAX_VALUE, NetworkSettings.DEFAULT_MAX_REQUEST_BYTES + 1
+                }) {
             try (RawClient client = server.client()) {
                 assertThat(client.sendInt(size).closedByServer())
                         .as("size %d", size)
@@ -78,13 +79,13 @@ class BadFramesTest {
 
     @Test
     void declaredSizesTakeNoMemory() throws Exception {
-        try (TestServer patient = new TestServer(NetSettings.defaults(), TestServer.versions())) {
+        try (TestServer patient = new TestServer(NetworkSettings.defaults(), TestServer.versions())) {
             // Given
             List<RawClient> clients = new ArrayList<>();
             // When
             for (int i = 0; i < 100; i++)
                 clients.add(patient.client()
-                        .sendInt(NetSettings.DEFAULT_MAX_REQUEST_BYTES)
+                        .sendInt(NetworkSettings.DEFAULT_MAX_REQUEST_BYTES)
                         .send((byte) 0, (byte) 0));
             Awaitility.await().until(() -> patient.network.connectionCount() == 100);
             // Then

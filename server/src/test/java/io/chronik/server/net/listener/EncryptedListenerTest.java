@@ -9,8 +9,8 @@ import ch.qos.logback.core.read.ListAppender;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.ClientConnection;
-import io.chronik.server.net.Login;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.transport.EventLoops;
@@ -99,8 +99,10 @@ class EncryptedListenerTest {
         server = new TestServer(
                 LISTENER,
                 EventLoops.start(2),
-                NetSettings.defaults().withTimes(60_000, frameMs).withConnections(2 * MAX_STRANGERS, Integer.MAX_VALUE),
-                new ListenerSecurity(SecurityProtocol.SSL, tls, Login.NONE),
+                NetworkSettings.defaults()
+                        .withTimes(60_000, frameMs)
+                        .withConnections(2 * MAX_STRANGERS, Integer.MAX_VALUE),
+                new ListenerSecurity(SecurityProtocol.SSL, tls, ConnectionAuthenticator.NONE),
                 request -> {
                     asked.add(request.connection());
                     if (request.body() instanceof ApiVersionsRequest) versions.handle(request);
@@ -236,7 +238,11 @@ class EncryptedListenerTest {
     @Test
     void tlsClientIsRefusedByPlainListener() throws Exception {
         server = new TestServer(
-                LISTENER, EventLoops.start(2), NetSettings.defaults(), ListenerSecurity.NONE, TestServer.versions());
+                LISTENER,
+                EventLoops.start(2),
+                NetworkSettings.defaults(),
+                ListenerSecurity.NONE,
+                TestServer.versions());
         assertRefused(client(null), "TLS hello on a plain listener");
     }
 

@@ -7,12 +7,12 @@ import io.chronik.log.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
+import io.chronik.server.api.RequestInterceptor;
+import io.chronik.server.api.cluster.AutoTopicCreator;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.cluster.DescribeClusterHandler;
 import io.chronik.server.api.cluster.DescribeTopicPartitionsHandler;
 import io.chronik.server.api.cluster.MetadataHandler;
-import io.chronik.server.api.cluster.TopicCreation;
 import io.chronik.server.api.records.DeleteRecordsHandler;
 import io.chronik.server.api.records.DescribeProducersHandler;
 import io.chronik.server.api.records.LeaderHints;
@@ -221,10 +221,10 @@ class FailingWorkTest {
     private Apis handlersOn(MetadataService metadata) {
         PartitionLookup lookup = new PartitionLookup(metadata::image, _ -> Optional.empty());
         LeaderHints leaders = new LeaderHints(metadata::image, (_, _) -> Optional.empty());
-        Apis.Builder apis = new Apis.Builder(Guard.OPEN);
+        Apis.Builder apis = new Apis.Builder(RequestInterceptor.OPEN);
         apis.add(
                 ApiKeys.METADATA,
-                new MetadataHandler(metadata, (_, _) -> Optional.empty(), new TopicCreation(metadata, true)));
+                new MetadataHandler(metadata, (_, _) -> Optional.empty(), new AutoTopicCreator(metadata, true)));
         apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(metadata, (_, _) -> Optional.empty()));
         apis.add(ApiKeys.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(metadata, 100));
         new ControllerHandlers(metadata).of(ControllerRequests.OF_CLIENTS).forEach(apis::add);

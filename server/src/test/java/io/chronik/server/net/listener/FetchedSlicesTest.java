@@ -6,8 +6,8 @@ import io.chronik.log.LogSlice;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.Login;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.NoLeaks;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
@@ -164,7 +164,7 @@ class FetchedSlicesTest {
                 slice(4_000_000, 190_000, true),
                 MemoryRecords.EMPTY));
         for (boolean epoll : new boolean[] {true, false}) {
-            try (TestServer server = new TestServer(EventLoops.start(1, epoll), NetSettings.defaults(), handler);
+            try (TestServer server = new TestServer(EventLoops.start(1, epoll), NetworkSettings.defaults(), handler);
                     RawClient client = server.client()) {
                 for (int i = 0; i < 3; i++) {
                     // When
@@ -211,7 +211,7 @@ class FetchedSlicesTest {
     @Test
     void aReaderThatGoesAwayInTheMiddleLeavesNothingOpen() throws Exception {
         RequestHandler handler = request -> request.reply(response(slice(0, FILE_BYTES, true), slice(0, 10, true)));
-        try (TestServer server = new TestServer(NetSettings.defaults(), handler)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler)) {
             for (int i = 0; i < 10; i++) {
                 try (RawClient client = new RawClient(server.listener.address(), 8192)) {
                     for (int j = 0; j < 20; j++) client.send(FETCH, j);
@@ -226,8 +226,8 @@ class FetchedSlicesTest {
         NodeSettings settings = new NodeSettings(new KafkaConfigCatalog(), Map.of());
         ListenerTls tls = new ListenerTls(settings, "SSL", SecurityProtocol.SSL);
         tls.use(authority.node("cluster", 1));
-        ListenerSecurity security = new ListenerSecurity(SecurityProtocol.SSL, tls, Login.NONE);
-        return new TestServer(EventLoops.start(2), NetSettings.defaults(), security, handler);
+        ListenerSecurity security = new ListenerSecurity(SecurityProtocol.SSL, tls, ConnectionAuthenticator.NONE);
+        return new TestServer(EventLoops.start(2), NetworkSettings.defaults(), security, handler);
     }
 
     @Test
@@ -268,13 +268,14 @@ class FetchedSlicesTest {
     @Test
     void slicesWaitingForASlowReaderAreBounded() throws Exception {
         RequestHandler handler = request -> request.reply(response(slice(0, FILE_BYTES, true)));
-        try (TestServer server = new TestServer(NetSettings.defaults(), handler);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler);
                 RawClient client = new RawClient(server.listener.address(), 8192)) {
             // When
             for (int j = 0; j < 500; j++) client.send(FETCH, j);
             Awaitility.await().until(() -> open.get() > 10);
             // Then
-            assertThat(open.get()).isLessThanOrEqualTo(NetSettings.defaults().maxInFlight());
+            assertThat(open.get())
+                    .isLessThanOrEqualTo(NetworkSettings.defaults().maxInFlight());
         }
     }
 
@@ -282,7 +283,7 @@ class FetchedSlicesTest {
     void anAnswerAfterTheConnectionIsGoneClosesItsSlices() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add)) {
             try (RawClient client = server.client()) {
                 client.send(FETCH, 1).send(FETCH, 2);
                 Awaitility.await().until(() -> held.size() == 2);
@@ -298,7 +299,7 @@ class FetchedSlicesTest {
     void anAnswerAfterTheServerHasStoppedClosesItsSlices() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
                 RawClient client = server.client()) {
             client.send(FETCH, 1);
             Awaitility.await().until(() -> held.size() == 1);
@@ -315,7 +316,7 @@ class FetchedSlicesTest {
             boolean hasChannel = request.header().correlationId() % 2 == 1;
             request.reply(response(slice(FILE_BYTES - 10, sizeBytes, hasChannel), slice(0, 10, true)));
         };
-        try (TestServer server = new TestServer(NetSettings.defaults(), handler)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler)) {
             for (int correlationId = 0; correlationId < 4; correlationId++) {
                 try (RawClient client = server.client()) {
                     client.send(FETCH, correlationId);
@@ -341,7 +342,7 @@ class FetchedSlicesTest {
                 refused.incrementAndGet();
             }
         };
-        try (TestServer server = new TestServer(NetSettings.defaults(), handler);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler);
                 RawClient client = server.client()) {
             client.send(FETCH, 1).receive();
             assertThat(refused).hasValue(1);

@@ -1,6 +1,6 @@
 package io.chronik.server.net.listener;
 
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.NoLeaks;
 import io.chronik.server.net.RawClient;
 import java.util.List;
@@ -18,7 +18,7 @@ class LeaksTest {
         List<RequestCorpus.Sample> corpus = RequestCorpus.all();
         Random random = new Random(11);
         // When
-        try (TestServer server = new TestServer(NetSettings.defaults().withMaxInFlight(3), TestServer.REFUSE)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults().withMaxInFlight(3), TestServer.REFUSE)) {
             for (int i = 0; i < 200; i++) {
                 try (RawClient client = server.client()) {
                     for (int j = 0; j < 5; j++) {

@@ -3,11 +3,11 @@ package io.chronik.server.net.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.net.Admission;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.MaxPerAddress;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.ConnectionAdmission;
+import io.chronik.server.net.MaxConnectionsPerIp;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.NoLeaks;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
@@ -42,7 +42,7 @@ class ListenersTest {
 
     @Test
     void aTakenPortIsNamedInOneLineWithAdvice() throws Exception {
-        try (TestServer server = new TestServer(NetSettings.defaults(), TestServer.versions())) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.versions())) {
             InetSocketAddress taken = server.listener.address();
             assertThatThrownBy(() ->
                             server.network.listen("PLAINTEXT", taken, ListenerSecurity.NONE, TestServer.versions()))
@@ -55,7 +55,7 @@ class ListenersTest {
 
     @Test
     void anAddressThatIsNotOursIsNamed() throws Exception {
-        try (TestServer server = new TestServer(NetSettings.defaults(), TestServer.versions())) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.versions())) {
             assertThatThrownBy(() -> server.network.listen(
                             "A", new InetSocketAddress("192.0.2.1", 0), ListenerSecurity.NONE, TestServer.versions()))
                     .isInstanceOf(BindFailure.class)
@@ -73,12 +73,12 @@ class ListenersTest {
     @Test
     void aPortCanBeBoundAgainRightAfterClosing() throws Exception {
         InetSocketAddress address;
-        try (TestServer server = new TestServer(NetSettings.defaults(), TestServer.versions());
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.versions());
                 RawClient client = server.client()) {
             client.ping();
             address = server.listener.address();
         }
-        try (TestServer server = new TestServer(NetSettings.defaults(), TestServer.versions());
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.versions());
                 RawClient client = new RawClient(server.network
                         .listen("AGAIN", address, ListenerSecurity.NONE, TestServer.versions())
                         .address())) {
@@ -88,9 +88,9 @@ class ListenersTest {
 
     @Test
     void connectionsBeyondTheLimitAreClosedAndTheLimitIsFreedAgain() throws Exception {
-        for (NetSettings settings : List.of(
-                NetSettings.defaults().withConnections(2, 100),
-                NetSettings.defaults().withConnections(100, 2))) {
+        for (NetworkSettings settings : List.of(
+                NetworkSettings.defaults().withConnections(2, 100),
+                NetworkSettings.defaults().withConnections(100, 2))) {
             try (TestServer server = new TestServer(settings, TestServer.versions())) {
                 try (RawClient one = server.client();
                         RawClient two = server.client()) {
@@ -113,10 +113,10 @@ class ListenersTest {
 
     @Test
     void aListenerAcceptsAsSlowlyAsItIsTold() throws Exception {
-        Admission slow = new Admission() {
+        ConnectionAdmission slow = new ConnectionAdmission() {
             @Override
-            public Answer enter(InetAddress peer) {
-                return new Answer(true, 300);
+            public Result enter(InetAddress peer) {
+                return new Result(true, 300);
             }
 
             @Override
@@ -124,7 +124,7 @@ class ListenersTest {
         };
         try (TestServer server = new TestServer(
                 EventLoops.start(1),
-                NetSettings.defaults(),
+                NetworkSettings.defaults(),
                 ListenerSecurity.NONE.withAdmission(slow),
                 TestServer.versions())) {
             long beginNs = System.nanoTime();
@@ -139,8 +139,8 @@ class ListenersTest {
 
     @Test
     void anAddressMayHaveAnotherLimitThanTheOthers() throws Exception {
-        NetSettings settings = NetSettings.defaults()
-                .withConnections(100, new MaxPerAddress(0, Map.of(InetAddress.getLoopbackAddress(), 1)));
+        NetworkSettings settings = NetworkSettings.defaults()
+                .withConnections(100, new MaxConnectionsPerIp(0, Map.of(InetAddress.getLoopbackAddress(), 1)));
         try (TestServer server = new TestServer(settings, TestServer.versions());
                 RawClient one = server.client()) {
             one.ping();
@@ -152,7 +152,7 @@ class ListenersTest {
 
     @Test
     void whoIsNotAdmittedIsSentAwayUntilHeIs() throws Exception {
-        try (TestServer server = new TestServer(NetSettings.defaults(), TestServer.versions());
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.versions());
                 RawClient before = server.client()) {
             before.ping();
             // When
@@ -176,7 +176,7 @@ class ListenersTest {
     void whoWaitsForAChangeOfTheClusterHasHisAnswerFirst() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
                 RawClient creating = server.client();
                 RawClient reading = server.client()) {
             CreateTopicsRequest creation = new CreateTopicsRequest.Builder(new CreateTopicsRequestData())
@@ -203,7 +203,7 @@ class ListenersTest {
     @Test
     void anIdleConnectionIsClosedButNotOneThatWaitsForItsAnswer() throws Exception {
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults().withTimes(100, 30_000), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults().withTimes(100, 30_000), held::add);
                 RawClient waiting = server.client();
                 RawClient idle = server.client()) {
             // Given
@@ -219,7 +219,7 @@ class ListenersTest {
 
     @Test
     void aConnectionMayIdleForEverWhenAsked() throws Exception {
-        try (TestServer server = new TestServer(NetSettings.defaults().withTimes(Long.MAX_VALUE, 40), _ -> {});
+        try (TestServer server = new TestServer(NetworkSettings.defaults().withTimes(Long.MAX_VALUE, 40), _ -> {});
                 RawClient idle = server.client();
                 RawClient slow = server.client()) {
             // When: the sweep that ends the slow frame has seen the idle connection too.
@@ -233,7 +233,7 @@ class ListenersTest {
     @Test
     void closingAnswersWhatIsInFlightAndTakesNoMore() throws Exception {
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
                 RawClient client = server.client();
                 RawClient idle = server.client()) {
             // Given
@@ -259,7 +259,7 @@ class ListenersTest {
             seen.add(request.connection());
             request.reply(new ApiVersionsResponse(new ApiVersionsResponseData()));
         };
-        try (TestServer server = new TestServer(NetSettings.defaults(), handler)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), handler)) {
             try (RawClient client = server.client()) {
                 for (String name : List.of("evil\nname", "kafka-java")) {
                     ApiVersionsRequestData data = new ApiVersionsRequestData()

@@ -2,7 +2,7 @@ package io.chronik.server.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.listener.RequestCorpus.Sample;
 import io.netty.buffer.ByteBuf;
@@ -122,7 +122,7 @@ class MalformedRequestsTest {
     @Test
     void badFramesOnOneConnectionLeaveAnotherAlone() throws Exception {
         // Given
-        try (TestServer server = new TestServer(NetSettings.defaults(), TestServer.versions());
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.versions());
                 RawClient other = server.client()) {
             for (int i = 0; i < CORPUS.size(); i += 3) {
                 byte[] frame = CORPUS.get(i).frame();

@@ -2,9 +2,9 @@ package io.chronik.server.net.listener;
 
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
-import io.chronik.server.api.Guard;
-import io.chronik.server.net.NetListener;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.api.RequestInterceptor;
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.transport.BindFailure;
@@ -16,7 +16,7 @@ import java.net.InetSocketAddress;
 /// A listener on a free port of the loopback, with the handler of a test.
 final class TestServer implements AutoCloseable {
     static RequestHandler versions() {
-        return new Apis.Builder(Guard.OPEN).build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0));
+        return new Apis.Builder(RequestInterceptor.OPEN).build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0));
     }
 
     /// Refuses everything with the request's own error response.
@@ -25,27 +25,28 @@ final class TestServer implements AutoCloseable {
     };
 
     final EventLoops loops;
-    final Network network;
+    final SocketServer network;
     final KafkaListener listener;
 
-    TestServer(NetSettings settings, RequestHandler handler) throws BindFailure {
+    TestServer(NetworkSettings settings, RequestHandler handler) throws BindFailure {
         this(EventLoops.start(2), settings, handler);
     }
 
-    TestServer(EventLoops loops, NetSettings settings, RequestHandler handler) throws BindFailure {
+    TestServer(EventLoops loops, NetworkSettings settings, RequestHandler handler) throws BindFailure {
         this(loops, settings, ListenerSecurity.NONE, handler);
     }
 
-    TestServer(EventLoops loops, NetSettings settings, ListenerSecurity security, RequestHandler handler)
+    TestServer(EventLoops loops, NetworkSettings settings, ListenerSecurity security, RequestHandler handler)
             throws BindFailure {
         this("PLAINTEXT", loops, settings, security, handler);
     }
 
     /// `name` is the listener's, which its lines in the log have.
-    TestServer(String name, EventLoops loops, NetSettings settings, ListenerSecurity security, RequestHandler handler)
+    TestServer(
+            String name, EventLoops loops, NetworkSettings settings, ListenerSecurity security, RequestHandler handler)
             throws BindFailure {
         this.loops = loops;
-        network = new Network(loops, settings, NetListener.NONE);
+        network = new SocketServer(loops, settings, NetworkMeter.NONE);
         listener = network.listen(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), security, handler);
     }
 

@@ -10,8 +10,8 @@ import io.chronik.security.quota.ClientQuotas;
 import io.chronik.security.quota.ThrottleMeter;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.net.Login;
-import io.chronik.server.net.NetSettings;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.transport.EventLoops;
@@ -66,9 +66,9 @@ class ThrottledClientTest {
     }
 
     private static Duration timeFor(int requests, ClientQuotas limits, int acksOfAllButTheLast) throws Exception {
-        ListenerSecurity security = ListenerSecurity.NONE.withLogin(limits.after(Login.NONE));
+        ListenerSecurity security = ListenerSecurity.NONE.withAuthenticator(limits.after(ConnectionAuthenticator.NONE));
         try (TestServer server = new TestServer(
-                        EventLoops.start(1), NetSettings.defaults(), security, ThrottledClientTest::answer);
+                        EventLoops.start(1), NetworkSettings.defaults(), security, ThrottledClientTest::answer);
                 RawClient client = server.client()) {
             long beginNs = System.nanoTime();
             for (int i = 1; i < requests; i++) client.send(produce(acksOfAllButTheLast), i);
@@ -93,14 +93,14 @@ class ThrottledClientTest {
     void whoKeepsANodeBusyGetsHisShareOfItsTime() throws Exception {
         // Given requests that take 10 ms each, of somebody who may take a fifth of a thread
         ClientQuotas limits = limits("request_percentage", 20);
-        ListenerSecurity security = ListenerSecurity.NONE.withLogin(limits.after(Login.NONE));
+        ListenerSecurity security = ListenerSecurity.NONE.withAuthenticator(limits.after(ConnectionAuthenticator.NONE));
         long takenNs = Duration.ofMillis(10).toNanos();
         RequestHandler busy = request -> {
             while (System.nanoTime() - request.receivedNs() < takenNs) Thread.onSpinWait();
             answer(request);
         };
         int requests = 60;
-        try (TestServer server = new TestServer(EventLoops.start(1), NetSettings.defaults(), security, busy);
+        try (TestServer server = new TestServer(EventLoops.start(1), NetworkSettings.defaults(), security, busy);
                 RawClient client = server.client()) {
             long beginNs = System.nanoTime();
 

@@ -72,7 +72,7 @@ class NodePropertiesTest {
 
         // Then
         NodeProperties found = NodeProperties.read(dataDir, 3).orElseThrow();
-        assertThat(found.founded()).isFalse();
+        assertThat(found.bootstrapped()).isFalse();
         assertThat(found.wasVoter()).isTrue();
         assertThat(found.registeredEpoch()).isEqualTo(42);
     }
@@ -91,7 +91,7 @@ class NodePropertiesTest {
 
         // Then
         assertThatThrownBy(() -> directory.identity(3))
-                .isInstanceOf(DataDirectoryRefused.class)
+                .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("is missing");
     }
 
@@ -102,7 +102,7 @@ class NodePropertiesTest {
         NodeIdentity before = directory.open(1, "c", SETTINGS);
 
         // When
-        NodeIdentity after = directory.startOver();
+        NodeIdentity after = directory.reset();
 
         // Then
         assertThat(after.clusterId()).isEqualTo("c");
@@ -119,7 +119,7 @@ class NodePropertiesTest {
 
         // Then
         assertThatThrownBy(() -> NodeProperties.checkCluster(dataDir, found, "ours"))
-                .isInstanceOf(DataDirectoryRefused.class)
+                .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("belongs to cluster theirs, not to cluster ours");
     }
 
@@ -149,7 +149,7 @@ class NodePropertiesTest {
 
         // Then
         assertThatThrownBy(() -> NodeProperties.read(dataDir, 1))
-                .isInstanceOf(DataDirectoryRefused.class)
+                .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining(NodeProperties.FILE_NAME);
     }
 
@@ -178,7 +178,7 @@ class NodePropertiesTest {
 
         // When
         assertThatThrownBy(() -> directory.open(1, "c", SETTINGS))
-                .isInstanceOf(DataDirectoryRefused.class)
+                .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("restore that file");
 
         // Then
@@ -199,7 +199,7 @@ class NodePropertiesTest {
 
         // Then
         assertThatThrownBy(() -> directory.open(1, "c", SETTINGS))
-                .isInstanceOf(DataDirectoryRefused.class)
+                .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("is missing");
         assertThat(files()).isEqualTo(before);
     }

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.address.NodeAddress;
-import io.chronik.server.quorum.directory.DiskAge;
 import io.chronik.server.quorum.directory.MetadataDirectory;
 import io.chronik.server.quorum.directory.RecoveredLog;
+import io.chronik.server.quorum.directory.StaleDiskCheck;
 import io.chronik.server.quorum.host.RaftCluster.Member;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class OlderDiskTest {
             Member voter = setBack(cluster);
 
             // When
-            NodeIdentity identity = DiskAge.check(
+            NodeIdentity identity = StaleDiskCheck.check(
                     voter.identity,
                     opened(voter),
                     RaftCluster.settings(voter.id),
@@ -63,7 +63,7 @@ class OlderDiskTest {
             cluster.stop(voter.id);
 
             // When
-            NodeIdentity identity = DiskAge.check(
+            NodeIdentity identity = StaleDiskCheck.check(
                     voter.identity,
                     opened(voter),
                     RaftCluster.settings(voter.id),
@@ -82,7 +82,7 @@ class OlderDiskTest {
             Member voter = setBack(cluster);
 
             // When
-            NodeIdentity identity = DiskAge.check(
+            NodeIdentity identity = StaleDiskCheck.check(
                     voter.identity,
                     opened(voter),
                     RaftCluster.settings(voter.id),

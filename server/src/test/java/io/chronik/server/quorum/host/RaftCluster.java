@@ -9,7 +9,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.NodeImage;
 import io.chronik.server.config.HostPort;
-import io.chronik.server.liveness.SilenceClock;
+import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.NodeIdentity;
@@ -17,8 +17,8 @@ import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.TestLane;
 import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.address.NodeAddress;
+import io.chronik.server.quorum.directory.BootstrapNode;
 import io.chronik.server.quorum.directory.MetadataDirectory;
-import io.chronik.server.quorum.directory.NewNode;
 import io.chronik.server.quorum.transport.RaftPeers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -49,7 +49,7 @@ final class RaftCluster implements AutoCloseable {
     private final RaftSettings.Sizes sizes;
     private final Map<Integer, Member> members = new TreeMap<>();
     /// Who votes from the first entry on, beside the founder.
-    private List<NewNode> firstVoters = List.of();
+    private List<BootstrapNode> firstVoters = List.of();
     /// Members that are dead to the world, and how far their threads are with their end.
     private final Map<Member, CompletableFuture<Void>> ended = new HashMap<>();
 
@@ -75,8 +75,8 @@ final class RaftCluster implements AutoCloseable {
     static RaftCluster listed(Path root, int count, RaftSettings.Sizes sizes) {
         RaftCluster cluster = new RaftCluster(root, sizes);
         cluster.firstVoters = IntStream.rangeClosed(2, count)
-                .mapToObj(
-                        id -> new NewNode(id, new MetadataDirectory(cluster.directory(id)).directoryId(), address(id)))
+                .mapToObj(id ->
+                        new BootstrapNode(id, new MetadataDirectory(cluster.directory(id)).directoryId(), address(id)))
                 .toList();
         for (int id = 1; id <= count; id++) cluster.start(id, true);
         return cluster;
@@ -228,13 +228,13 @@ final class RaftCluster implements AutoCloseable {
             this.identity = directory
                     .identity(id)
                     .orElseGet(() -> id == FOUNDER
-                            ? directory.found(id, CLUSTER_ID, settings, firstVoters)
+                            ? directory.bootstrap(id, CLUSTER_ID, settings, firstVoters)
                             : directory.join(id, CLUSTER_ID));
             this.host = new RaftHost(
                     identity,
                     directory,
                     settings,
-                    new RaftPeers(channel, addresses(id), SilenceClock.realTime()),
+                    new RaftPeers(channel, addresses(id), LoadAwareClock.realTime()),
                     lane,
                     image,
                     fatal::set);

@@ -184,7 +184,7 @@ class RaftClusterTest {
         }
     }
 
-    /// What the succession rests on: see [Succession].
+    /// What the succession rests on: see [ElectionOrder].
     @Test
     void aFollowerThatHasHeardItsLeaderRefusesToBeginAnElection() {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {

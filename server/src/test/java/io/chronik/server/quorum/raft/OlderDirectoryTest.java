@@ -27,7 +27,7 @@ class OlderDirectoryTest {
     }
 
     private RaftLog own() {
-        return OwnRaftLog.open(
+        return ChronikRaftLog.open(
                 new FileDisk(),
                 directory(),
                 RaftLogContract.SEGMENT_BYTES,

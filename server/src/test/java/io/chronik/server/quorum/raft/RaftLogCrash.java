@@ -71,9 +71,9 @@ final class RaftLogCrash {
     }
 
     private RaftLog open() {
-        return OwnRaftLog.open(
+        return ChronikRaftLog.open(
                 disk,
-                OwnRaftLogOnSimulatedDiskTest.DIRECTORY,
+                ChronikRaftLogOnSimulatedDiskTest.DIRECTORY,
                 RaftLogContract.SEGMENT_BYTES,
                 RaftLogContract.RETENTION_BYTES,
                 new OneThread());

@@ -1,0 +1,35 @@
+package io.chronik.metadata;
+
+import io.chronik.base.Invariant;
+import io.chronik.metadata.security.SecurityImage;
+import org.apache.kafka.clients.admin.ScramMechanism;
+
+/// What each [SecurityCommand] does to the image.
+final class SecurityCommandApplier {
+    private SecurityCommandApplier() {}
+
+    static SecurityImage to(SecurityImage image, SecurityCommand command) {
+        return switch (command) {
+            case SecurityCommand.SetCredential set ->
+                image.withCredentials(
+                        set.user(), image.credentialsOf(set.user()).plus(set.mechanism(), set.keys()));
+            case SecurityCommand.RemoveCredential(String user, ScramMechanism mechanism) -> {
+                Invariant.check(image.credential(user, mechanism).isPresent(), "a credential that is removed is there");
+                yield image.withCredentials(user, image.credentialsOf(user).minus(mechanism));
+            }
+            case SecurityCommand.AddAcls add -> image.withAcls(image.acls().plusAll(add.acls()));
+            case SecurityCommand.RemoveAcls remove ->
+                image.withAcls(image.acls().minusAll(remove.acls()));
+            case SecurityCommand.SetToken set ->
+                image.withTokens(image.tokens().plus(set.token().id(), set.token()));
+            case SecurityCommand.RemoveToken(String id) -> {
+                Invariant.check(image.tokens().containsKey(id), "a token that is removed is there");
+                yield image.withTokens(image.tokens().minus(id));
+            }
+            case SecurityCommand.SetQuotas set ->
+                image.withQuotas(
+                        set.entity(),
+                        image.quotasOf(set.entity()).minusAll(set.removed()).plusAll(set.set()));
+        };
+    }
+}

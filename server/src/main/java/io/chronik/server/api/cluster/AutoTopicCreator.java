@@ -1,0 +1,42 @@
+package io.chronik.server.api.cluster;
+
+import io.chronik.server.controller.ControllerRequests;
+import io.chronik.server.controller.MetadataService;
+import java.util.Collection;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+
+/// Topics made by asking for them (`auto.create.topics.enable`), with the node's defaults.
+public final class AutoTopicCreator {
+    private final MetadataService metadata;
+    private final boolean automatic;
+
+    public AutoTopicCreator(MetadataService metadata, boolean automatic) {
+        this.metadata = metadata;
+        this.automatic = automatic;
+    }
+
+    boolean automatic() {
+        return automatic;
+    }
+
+    /// Completes when the topics exist and this node's replicas of them are open, or could not be created. The result
+    /// is the names of those that were rejected at a limit, which asking again does not help.
+    CompletableFuture<Set<String>> createMissing(Collection<String> names) {
+        CreateTopicsRequestData request = new CreateTopicsRequestData();
+        for (String name : names) {
+            request.topics()
+                    .add(new CreatableTopic().setName(name).setNumPartitions(-1).setReplicationFactor((short) -1));
+        }
+        return metadata.submit(ControllerRequests.CREATE_TOPICS, request)
+                .thenApply(response -> response.topics().stream()
+                        .filter(topic -> topic.errorCode() == Errors.POLICY_VIOLATION.code())
+                        .map(CreatableTopicResult::name)
+                        .collect(Collectors.toSet()));
+    }
+}

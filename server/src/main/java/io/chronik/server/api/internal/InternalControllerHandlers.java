@@ -1,0 +1,56 @@
+package io.chronik.server.api.internal;
+
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.AsyncResponses;
+import io.chronik.server.api.cluster.ControllerHandlers;
+import io.chronik.server.controller.ControllerRequests;
+import io.chronik.server.controller.ControllerService;
+import io.chronik.server.net.ClientRequest;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.BrokerHeartbeatRequest;
+import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
+import org.apache.kafka.common.requests.BrokerRegistrationRequest;
+import org.apache.kafka.common.requests.BrokerRegistrationResponse;
+
+/// What nodes ask of the controller, for the internal listener: they register, live, report their in-sync sets and
+/// take producer ids. Answered NOT_CONTROLLER by every node but one.
+public final class InternalControllerHandlers {
+    /// A node on a connection, whose end the controller will hear of.
+    private record Watched(long connection, int node) {}
+
+    private final ControllerService controller;
+    private final Set<Watched> watched = ConcurrentHashMap.newKeySet();
+
+    public InternalControllerHandlers(ControllerService controller) {
+        this.controller = controller;
+    }
+
+    public Map<ApiKeys, ApiHandler> handlers() {
+        Map<ApiKeys, ApiHandler> handlers = new ControllerHandlers(controller).of(ControllerRequests.OF_NODES);
+        handlers.put(
+                ApiKeys.BROKER_REGISTRATION,
+                request -> AsyncResponses.reply(
+                        request,
+                        controller.registerBroker(((BrokerRegistrationRequest) request.body()).data()),
+                        BrokerRegistrationResponse::new));
+        handlers.put(ApiKeys.BROKER_HEARTBEAT, this::heartbeat);
+        return handlers;
+    }
+
+    private void heartbeat(ClientRequest request) {
+        BrokerHeartbeatRequestData beat = ((BrokerHeartbeatRequest) request.body()).data();
+        Watched connection = new Watched(request.connection().id(), beat.brokerId());
+        if (watched.add(connection)) {
+            request.connection().onClose(() -> {
+                watched.remove(connection);
+                controller.onDisconnected(connection.node(), connection.connection());
+            });
+        }
+        AsyncResponses.reply(
+                request, controller.brokerHeartbeat(beat, connection.connection()), BrokerHeartbeatResponse::new);
+    }
+}

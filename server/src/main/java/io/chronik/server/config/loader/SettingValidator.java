@@ -1,0 +1,263 @@
+package io.chronik.server.config.loader;
+
+import io.chronik.metadata.config.ConfigKey;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.config.Placeholder;
+import io.chronik.metadata.config.Treatment;
+import io.chronik.metadata.config.ValueSuggestion;
+import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.config.ListenerSettingName;
+import io.chronik.server.config.loader.ConfigProviders.Resolution;
+import io.chronik.server.config.validation.DataDirectoryValidator;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.config.ConfigResource;
+
+/// Looks at each setting by itself: is the name known, is the value possible, does it have an effect, may it be
+/// ignored.
+/// Keeps what is good in `accepted`, and collects problems and notices.
+final class SettingValidator {
+    private static final Map<String, String> OTHER_NAMES =
+            Map.of("insecure.listener.allow", "chronik.insecure.listener.allow");
+    private static final Set<String> OF_THE_CLUSTER =
+            Set.of(SecurityMode.NAME, "chronik.tls.authorities", "chronik.tls.certificate", "chronik.tls.request");
+
+    private final KafkaConfigCatalog catalog;
+    private final ConfigProviders providers;
+    private final Map<String, String> environment;
+    private final boolean unknownIsAProblem;
+    private final Set<String> refused = new HashSet<>();
+    private final TreeMap<String, RawSetting> accepted = new TreeMap<>();
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
+
+    /// `environment` is where `~` and `${HOME}` would point, for messages.
+    SettingValidator(
+            KafkaConfigCatalog catalog,
+            ConfigProviders providers,
+            Map<String, String> environment,
+            boolean unknownIsAProblem) {
+        this.catalog = catalog;
+        this.providers = providers;
+        this.environment = environment;
+        this.unknownIsAProblem = unknownIsAProblem;
+    }
+
+    /// The name under which a setting is kept: some have an older or shorter one.
+    static String keptName(String name) {
+        return OTHER_NAMES.getOrDefault(name, name);
+    }
+
+    /// Whether there is something to say about a name that Kafka 4 does not have.
+    static boolean isRemembered(String name) {
+        return ForeignSettings.reason(name).isPresent()
+                || ListenerSettingName.of(name).isPresent()
+                || ConfigProviders.isDeclaration(name);
+    }
+
+    /// Settings of single listeners come last: which listeners exist is known by then.
+    void lookAtAll(Collection<RawSetting> settings) {
+        for (RawSetting setting : settings)
+            if (ListenerSettingName.of(setting.name()).isEmpty()) look(setting);
+        for (RawSetting setting : settings)
+            if (ListenerSettingName.of(setting.name()).isPresent()) look(setting);
+    }
+
+    private void look(RawSetting written) {
+        boolean hasPlaceholder =
+                !Placeholder.in(written.name(), written.value()).isEmpty();
+        if (ConfigProviders.isDeclaration(written.name())) accepted.put(written.name(), written);
+        else if (hasPlaceholder && !isDirectoryWithShellVariable(written)) lookAtPlaceholders(written);
+        else lookAtValue(written);
+    }
+
+    /// [DataDirectoryValidator] has better advice for these, and lets a node keep the directory that it already uses.
+    private static boolean isDirectoryWithShellVariable(RawSetting setting) {
+        return isDirectory(setting.name())
+                && Placeholder.in(setting.name(), setting.value()).stream()
+                        .allMatch(placeholder -> placeholder.provider().isEmpty());
+    }
+
+    private static boolean isDirectory(String name) {
+        return name.equals("log.dirs") || name.equals("log.dir");
+    }
+
+    /// A value from a provider may be a secret, even in the wrong setting, so no message quotes it.
+    private void lookAtPlaceholders(RawSetting written) {
+        String name = written.name();
+        String base =
+                ListenerSettingName.of(name).map(ListenerSettingName::base).orElse(name);
+        Optional<Treatment> treatment = catalog.treatment(ConfigResource.Type.BROKER, base);
+        if (treatment.isEmpty()) {
+            lookAtValue(written); // Unknown or ignored, whatever the value is.
+            return;
+        }
+        if (treatment.get() instanceof Treatment.Ignored(String reason)) {
+            ignore(name, reason);
+            return;
+        }
+        switch (providers.resolve(name, written.value())) {
+            case Resolution.Failed(String problem) -> reject(written, problem);
+            case Resolution.Value(String text) -> lookAtProvided(written, base, text);
+        }
+    }
+
+    private void lookAtProvided(RawSetting written, String base, String value) {
+        Optional<String> unmet = catalog.unmetRequirement(ConfigResource.Type.BROKER, base, value);
+        if (unmet.isPresent()) {
+            reject(written, "Invalid value from a config provider for " + written.name() + ": " + unmet.get());
+            return;
+        }
+        int before = problems.size();
+        lookAtValue(new RawSetting(written.name(), value, written.origin()));
+        problems.subList(before, problems.size()).replaceAll(providers::redact);
+    }
+
+    private void reject(RawSetting setting, String problem) {
+        refused.add(setting.name());
+        problems.add(problem + " (" + setting.origin() + ")");
+    }
+
+    private void lookAtValue(RawSetting setting) {
+        Optional<ConfigKey> key = catalog.find(ConfigResource.Type.BROKER, setting.name());
+        if (key.isPresent()) lookAtKnown(setting, key.get());
+        else lookAtUnknown(setting);
+    }
+
+    private void lookAtKnown(RawSetting setting, ConfigKey key) {
+        boolean directory = isDirectory(key.name());
+        // As if it was not there. Not so for data: they would go where nobody looks for them.
+        if (setting.value().isBlank() && key.defaultValue() == null && !directory) return;
+        Optional<String> wrong = directory
+                ? DataDirectoryValidator.problem(setting.value(), environment)
+                        .map(problem -> key.name() + " " + setting.value() + ": " + problem)
+                : catalog.valueProblem(ConfigResource.Type.BROKER, key.name(), setting.value())
+                        .or(() -> textProblem(key, setting.value()));
+        if (wrong.isPresent()) {
+            reject(setting, wrong.get());
+            return;
+        }
+        boolean changesNothing = setting.value().strip().equals(key.defaultValue());
+        if (OF_THE_CLUSTER.contains(key.name()) && !changesNothing) {
+            refuse(setting, "it belongs to the cluster, not to a node's configuration; `chronik security` sets it");
+            return;
+        }
+        if (key.name().equals("chronik.node.drain") && !changesNothing) {
+            ignore(key.name(), "it takes effect only as a dynamic setting; run `chronik node drain`");
+            return;
+        }
+        switch (catalog.treatment(ConfigResource.Type.BROKER, key.name()).orElseThrow()) {
+            case Treatment.Honoured() -> {}
+            case Treatment.Ignored(String reason) -> ignore(key.name(), reason);
+            case Treatment.Rejected(String advice) -> {
+                if (!changesNothing && !setting.value().isBlank()) refuse(setting, advice);
+            }
+        }
+        accepted.put(key.name(), setting);
+    }
+
+    /// Any text is valid for some settings, and so is what was not meant to be part of it.
+    private static Optional<String> textProblem(ConfigKey key, String value) {
+        if (!key.honoured() || key.sensitive()) return Optional.empty();
+        String invalid = "Invalid value " + value + " for " + key.name() + ": ";
+        if (value.chars()
+                .anyMatch(character -> Character.isISOControl(character) && !Character.isWhitespace(character)))
+            return Optional.of(invalid + "it has characters that can not be seen; remove them");
+        String bare = ValueSuggestion.bare(value);
+        return bare.equals(value.strip())
+                ? Optional.empty()
+                : Optional.of(invalid + "quotes, and a comment behind it, would become part of it; write " + key.name()
+                        + "=" + bare);
+    }
+
+    private void lookAtUnknown(RawSetting setting) {
+        Optional<ListenerSettingName> ofOneListener = ListenerSettingName.of(setting.name());
+        if (ofOneListener.isPresent()) {
+            lookAtListenerSetting(setting, ofOneListener.get());
+            return;
+        }
+        Optional<String> foreign = ForeignSettings.reason(setting.name());
+        if (foreign.isPresent() || ForeignSettings.isOfClients(setting.name())) {
+            String variable = setting.origin().startsWith("KAFKA_") ? " (" + setting.origin() + ")" : "";
+            ignore(setting.name(), foreign.orElse("it is a property of clients, not of brokers") + variable);
+            return;
+        }
+        String line = "Unknown setting " + setting.name() + " (" + setting.origin() + ")" + meant(setting.name());
+        if (unknownIsAProblem) problems.add(line + "; correct or remove it, or set config.unknown=warn");
+        else notices.add(line + "; skipped");
+    }
+
+    private void lookAtListenerSetting(RawSetting setting, ListenerSettingName name) {
+        ListenerSettingName.Verdict verdict = name.verdict(catalog, setting.value());
+        if (verdict.problem().isPresent()) {
+            problems.add(setting.name() + ": " + verdict.problem().get() + " (" + setting.origin() + ")");
+            return;
+        }
+        Optional<String> outOfScope = refused.contains("listeners")
+                ? Optional.empty()
+                : ListenerScope.of(accepted).whyUnused(setting, name, verdict.treatment());
+        if (outOfScope.isPresent()) {
+            ignore(setting.name(), outOfScope.get());
+            return;
+        }
+        switch (verdict.treatment()) {
+            case Treatment.Honoured() -> accepted.put(name.keptName(), setting);
+            case Treatment.Ignored(String reason) -> ignore(setting.name(), reason);
+            case Treatment.Rejected(String advice) -> refuse(setting, advice);
+        }
+    }
+
+    private String meant(String name) {
+        for (ConfigResource.Type type : List.of(ConfigResource.Type.TOPIC, ConfigResource.Type.GROUP)) {
+            Optional<List<String>> synonyms = catalog.find(type, name).map(ConfigKey::synonyms);
+            if (synonyms.isEmpty()) continue;
+            String owner = ": it belongs to " + type.name().toLowerCase(Locale.ROOT) + "s";
+            return synonyms.get().isEmpty()
+                    ? owner
+                    : owner + "; did you mean " + synonyms.get().getFirst() + ", the node's default for it?";
+        }
+        List<String> names = catalog.keys(ConfigResource.Type.BROKER).stream()
+                .map(ConfigKey::name)
+                .toList();
+        return NameSuggestion.closest(name.toLowerCase(Locale.ROOT), names)
+                .map(closest -> ": did you mean " + closest + "?")
+                .orElse("");
+    }
+
+    private void ignore(String name, String reason) {
+        notices.add(name + " is ignored" + (reason.isEmpty() ? "" : ": " + withoutFullStop(reason)));
+    }
+
+    private void refuse(RawSetting setting, String advice) {
+        refused.add(setting.name());
+        problems.add(setting.name() + " (" + setting.origin() + "): " + advice);
+    }
+
+    private static String withoutFullStop(String sentence) {
+        return sentence.endsWith(".") ? sentence.substring(0, sentence.length() - 1) : sentence;
+    }
+
+    Map<String, RawSetting> accepted() {
+        return accepted;
+    }
+
+    /// Known settings whose values are not in `accepted`, because there is a problem with them.
+    Set<String> refused() {
+        return refused;
+    }
+
+    List<String> problems() {
+        return problems;
+    }
+
+    List<String> notices() {
+        return notices;
+    }
+}

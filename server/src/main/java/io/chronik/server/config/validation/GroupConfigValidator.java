@@ -1,0 +1,94 @@
+package io.chronik.server.config.validation;
+
+import io.chronik.server.config.NodeSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// What a group's timeouts must keep to: the node's bounds (`group.consumer.min.session.timeout.ms` and so on), and a
+/// heartbeat more often than the session ends. The group coordinator does not start with less.
+public final class GroupConfigValidator {
+    private static final List<String> BOUNDED = List.of(
+            "consumer.session.timeout.ms",
+            "consumer.heartbeat.interval.ms",
+            "consumer.assignment.interval.ms",
+            "share.session.timeout.ms",
+            "share.heartbeat.interval.ms",
+            "share.assignment.interval.ms",
+            "share.record.lock.duration.ms",
+            "share.delivery.count.limit",
+            "share.partition.max.record.locks",
+            "streams.session.timeout.ms",
+            "streams.heartbeat.interval.ms",
+            "streams.assignment.interval.ms");
+    private static final List<String> KINDS = List.of("consumer", "share", "streams");
+
+    private static final String STANDBYS = "streams.num.standby.replicas";
+    private static final String PROTOCOLS = "group.coordinator.rebalance.protocols";
+
+    private GroupConfigValidator() {}
+
+    /// What is wrong with the node's own settings.
+    public static void check(NodeSettings node, List<String> problems) {
+        for (String name : BOUNDED) {
+            if (node.number(bound(name, "min")) > node.number(bound(name, "max")))
+                problems.add(bound(name, "min") + " is larger than " + bound(name, "max") + "; exchange them");
+            else
+                outside(name, node.number("group." + name), node)
+                        .ifPresent(wrong -> problems.add("group." + name + " " + wrong));
+        }
+        for (String kind : KINDS) {
+            String heartbeat = "group." + kind + ".heartbeat.interval.ms";
+            String session = "group." + kind + ".session.timeout.ms";
+            if (node.number(heartbeat) >= node.number(session))
+                problems.add(heartbeat + " must be less than " + session + "; lower it");
+        }
+        if (!node.list(PROTOCOLS).contains("classic")) problems.add(PROTOCOLS + " must name classic; add it");
+        if (node.number("group.min.session.timeout.ms") > node.number("group.max.session.timeout.ms"))
+            problems.add("group.min.session.timeout.ms is larger than group.max.session.timeout.ms; exchange them");
+    }
+
+    /// Why a node can not be given `value` for `name` while it runs; both are good by themselves.
+    static Optional<String> problemOfNode(String name, String value, NodeSettings node) {
+        String bounded = name.startsWith("group.") ? name.substring("group.".length()) : "";
+        if (!BOUNDED.contains(bounded)) return Optional.empty();
+        return outside(bounded, Long.parseLong(value.strip()), node).map(wrong -> name + " " + wrong);
+    }
+
+    /// Why a group can not have `own` as its settings; `value` gives those in force if it had them. Only its own are
+    /// held against the bounds: what it has from the node is not for this change to mend.
+    static Optional<String> problem(Set<String> own, Function<String, String> value, NodeSettings node) {
+        for (String name : BOUNDED) {
+            if (!own.contains(name)) continue;
+            Optional<String> wrong =
+                    outside(name, Long.parseLong(value.apply(name).strip()), node);
+            if (wrong.isPresent()) return Optional.of(name + " " + wrong.get());
+        }
+        if (own.contains(STANDBYS)
+                && Long.parseLong(value.apply(STANDBYS).strip()) > node.number("group.streams.max.standby.replicas"))
+            return Optional.of(STANDBYS + " must be less than or equal to group.streams.max.standby.replicas");
+        for (String kind : KINDS) {
+            long heartbeat =
+                    Long.parseLong(value.apply(kind + ".heartbeat.interval.ms").strip());
+            if (heartbeat
+                    >= Long.parseLong(value.apply(kind + ".session.timeout.ms").strip()))
+                return Optional.of(kind + ".heartbeat.interval.ms must be less than " + kind + ".session.timeout.ms");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> outside(String name, long value, NodeSettings node) {
+        if (value < node.number(bound(name, "min")))
+            return Optional.of("must be greater than or equal to " + bound(name, "min"));
+        if (value > node.number(bound(name, "max")))
+            return Optional.of("must be less than or equal to " + bound(name, "max"));
+        return Optional.empty();
+    }
+
+    /// `consumer.session.timeout.ms` is bounded by `group.consumer.min.session.timeout.ms`.
+    private static String bound(String name, String which) {
+        int dot = name.indexOf('.');
+        return "group." + name.substring(0, dot) + "." + which + name.substring(dot);
+    }
+}

@@ -1,0 +1,36 @@
+package io.chronik.server.config.validation;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.config.ConfigChange;
+import io.chronik.metadata.security.SecurityMode;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.common.config.ConfigResource;
+
+/// Whether a change of the cluster's security would shut somebody out.
+final class SecurityModeValidator {
+    private static final String CERTIFICATE = "chronik.tls.certificate";
+    private static final String AUTHORITIES = "chronik.tls.authorities";
+
+    private SecurityModeValidator() {}
+
+    /// Why `change`, good by itself, can not be made to node `name`, or to all when that is empty.
+    static Optional<String> problem(ClusterImage image, String name, ConfigChange change) {
+        boolean ofCluster =
+                change.name().equals(SecurityMode.NAME) || change.name().equals(AUTHORITIES);
+        if (!ofCluster) return Optional.empty();
+        if (!name.isEmpty())
+            return Optional.of(change.name() + " is the same for all nodes; set it for the entity default");
+        if (change.operation() != AlterConfigOp.OpType.SET || !SecurityMode.REQUIRED.equals(change.value()))
+            return Optional.empty();
+        List<Integer> without = image.nodes().keySet().stream()
+                .filter(node -> !image.configOf(new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(node)))
+                        .containsKey(CERTIFICATE))
+                .toList();
+        return without.isEmpty()
+                ? Optional.empty()
+                : Optional.of("nodes " + without + " have no certificate and would be shut out; run `chronik security"
+                        + " init` again");
+    }
+}

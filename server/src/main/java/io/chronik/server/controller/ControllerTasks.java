@@ -1,0 +1,164 @@
+package io.chronik.server.controller;
+
+import io.chronik.base.Lane;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.nodes.NodeLifecycle;
+import io.chronik.metadata.controller.nodes.VoterPromotion;
+import io.chronik.metadata.controller.partitions.DrainPlan;
+import io.chronik.metadata.controller.partitions.InternalTopicGrowth;
+import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
+import io.chronik.metadata.controller.security.DelegationTokens;
+import io.chronik.server.quorum.MetadataLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.AddRaftVoterRequestData;
+import org.apache.kafka.common.message.DescribeQuorumRequestData;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What the controller does by itself from time to time, in one term: it empties nodes that are drained, lets internal
+/// topics grow, gives leadership back, adds voters, removes tokens that are over, and writes down how far the nodes'
+/// disks are. On the controller's lane.
+final class ControllerTasks {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerTasks.class);
+    private static final long DRAIN_MS = 1_000;
+    private static final long GROWTH_MS = 5_000;
+    private static final long VOTERS_MS = 1_000;
+    private static final long INDEXES_MS = 10_000;
+    private static final long TOKENS_MS = 3_600_000;
+    private static final int MAX_MOVES = 20;
+    private static final int MAX_ELECTIONS = 1_000;
+    private static final int INTERNAL_REPLICATION_FACTOR = 3;
+
+    private final Lane lane;
+    private final NodeSupervision.Decisions decisions;
+    private final Voters voters;
+    private final List<Task> tasks = new ArrayList<>();
+    private boolean ended;
+
+    /// Of the quorum: whom it is asked, how many voters it should have, and how nodes reach each other.
+    record Voters(MetadataLog raft, String clusterId, int wanted, String listener) {
+        private static final int WANTED = 3;
+        private static final String LISTENER = "CONTROLLER";
+
+        static Voters of(MetadataLog raft, String clusterId, Map<String, String> settings) {
+            String wanted = settings.get("chronik.metadata.voters");
+            String listeners = settings.getOrDefault("controller.listener.names", LISTENER);
+            return new Voters(
+                    raft,
+                    clusterId,
+                    wanted == null ? WANTED : Integer.parseInt(wanted.trim()),
+                    listeners.split(",", 2)[0].trim().toUpperCase(Locale.ROOT));
+        }
+    }
+
+    private record Task(long everyMs, Function<ClusterImage, List<Command>> work) {}
+
+    ControllerTasks(
+            Lane lane,
+            NodeSupervision.Decisions decisions,
+            NodeLiveness liveness,
+            ControllerSettings settings,
+            ConfigCatalog catalog,
+            long balanceMs,
+            Voters voters) {
+        this.voters = voters;
+        this.lane = lane;
+        this.decisions = decisions;
+        PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
+        tasks.add(new Task(DRAIN_MS, newest -> DrainPlan.next(newest, MAX_MOVES)));
+        tasks.add(growth(Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.replication.factor", settings));
+        tasks.add(growth(Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.replication.factor", settings));
+        tasks.add(new Task(
+                INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));
+        tasks.add(
+                new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, System.currentTimeMillis())));
+        if (balanceMs > 0) tasks.add(new Task(balanceMs, newest -> balance.next(newest, MAX_ELECTIONS)));
+    }
+
+    private static long tokenSweepMs(ControllerSettings settings) {
+        String set = settings.brokerProperties().get("delegation.token.expiry.check.interval.ms");
+        return set == null ? TOKENS_MS : Long.parseLong(set.trim());
+    }
+
+    /// `setting` says how many replicas the topic of a coordinator is to have.
+    private static Task growth(String topic, String setting, ControllerSettings settings) {
+        String set = settings.brokerProperties().get(setting);
+        int replicationFactor = set == null ? INTERNAL_REPLICATION_FACTOR : Integer.parseInt(set.trim());
+        return new Task(GROWTH_MS, newest -> InternalTopicGrowth.next(newest, topic, replicationFactor, MAX_MOVES));
+    }
+
+    void begin() {
+        tasks.forEach(this::plan);
+        planVoters();
+    }
+
+    void end() {
+        ended = true;
+    }
+
+    /// The next time comes when this one is through: whoever can't commit makes no heap of proposals.
+    private void plan(Task task) {
+        if (ended) return;
+        lane.after(task.everyMs(), () -> {
+            if (ended) return;
+            var _ = decisions
+                    .decide(newest -> new Decision<>(task.work().apply(newest), true))
+                    .whenComplete((_, _) -> lane.execute(() -> plan(task)));
+        });
+    }
+
+    private void planVoters() {
+        if (ended) return;
+        lane.after(VOTERS_MS, () -> {
+            if (ended) return;
+            var _ = addVoter().whenComplete((_, _) -> lane.execute(this::planVoters));
+        });
+    }
+
+    /// One at a time: the quorum takes no second change before the first is committed.
+    private CompletableFuture<?> addVoter() {
+        MetadataLog raft = voters.raft();
+        boolean allVote = decisions.committed().nodes().keySet().stream()
+                .allMatch(id -> raft.voterAddress(id).isPresent());
+        if (allVote) return CompletableFuture.completedFuture(null);
+        return raft.handle(voters.listener(), ApiKeys.DESCRIBE_QUORUM.latestVersion(), describeQuorum())
+                .thenCompose(answer -> {
+                    Optional<AddRaftVoterRequestData> next = next((DescribeQuorumResponseData) answer);
+                    if (next.isEmpty()) return CompletableFuture.<@Nullable ApiMessage>completedFuture(null);
+                    LOG.atInfo().addKeyValue("node", next.get().voterId()).log("a node becomes a voter");
+                    return raft.handle(voters.listener(), ApiKeys.ADD_RAFT_VOTER.latestVersion(), next.get());
+                })
+                .toCompletableFuture();
+    }
+
+    private static DescribeQuorumRequestData describeQuorum() {
+        return new DescribeQuorumRequestData()
+                .setTopics(List.of(new DescribeQuorumRequestData.TopicData()
+                        .setTopicName(Topic.CLUSTER_METADATA_TOPIC_NAME)
+                        .setPartitions(List.of(new DescribeQuorumRequestData.PartitionData().setPartitionIndex(0)))));
+    }
+
+    private Optional<AddRaftVoterRequestData> next(DescribeQuorumResponseData answer) {
+        if (answer.errorCode() != 0 || answer.topics().isEmpty()) return Optional.empty();
+        DescribeQuorumResponseData.PartitionData quorum =
+                answer.topics().getFirst().partitions().getFirst();
+        if (quorum.errorCode() != 0) return Optional.empty();
+        return VoterPromotion.next(
+                quorum, decisions.committed(), voters.wanted(), voters.listener(), voters.clusterId(), (int) VOTERS_MS);
+    }
+}

@@ -1,0 +1,49 @@
+package io.chronik.server.controller;
+
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.controller.nodes.NodeRegistration;
+import java.util.List;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.BrokerRegistrationRequestData;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+
+/// A process' registration, as Kafka's brokers say it to their controller: the data directory is the one log
+/// directory, and the end of the metadata that was found on the disk stands where Kafka has the epoch before.
+final class RegistrationRequests {
+    private RegistrationRequests() {}
+
+    /// @throws InvalidRequestException when it is not such a request
+    static NodeRegistration of(BrokerRegistrationRequestData request) {
+        if (request.brokerId() < 0) throw new InvalidRequestException("A node's id is not " + request.brokerId() + ".");
+        if (request.logDirs().size() != 1) {
+            throw new InvalidRequestException(
+                    "A node has one data directory, not " + request.logDirs().size() + ".");
+        }
+        List<NodeImage.Endpoint> endpoints =
+                request.listeners().stream().map(RegistrationRequests::endpoint).toList();
+        return new NodeRegistration(
+                request.brokerId(),
+                request.logDirs().getFirst(),
+                request.incarnationId(),
+                endpoints,
+                request.rack(),
+                request.previousBrokerEpoch(),
+                levels(request));
+    }
+
+    private static MetadataVersions.Supported levels(BrokerRegistrationRequestData request) {
+        BrokerRegistrationRequestData.Feature known = request.features().find(MetadataVersions.FEATURE);
+        if (known == null) return MetadataVersions.Supported.FIRST_ONLY;
+        return new MetadataVersions.Supported(known.minSupportedVersion(), known.maxSupportedVersion());
+    }
+
+    private static NodeImage.Endpoint endpoint(BrokerRegistrationRequestData.Listener listener) {
+        try {
+            SecurityProtocol protocol = SecurityProtocol.forId(listener.securityProtocol());
+            return new NodeImage.Endpoint(listener.name(), protocol.name, listener.host(), listener.port());
+        } catch (IllegalArgumentException unknown) {
+            throw new InvalidRequestException(unknown.getMessage(), unknown);
+        }
+    }
+}

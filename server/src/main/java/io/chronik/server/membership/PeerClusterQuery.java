@@ -1,0 +1,28 @@
+package io.chronik.server.membership;
+
+import io.chronik.server.config.HostPort;
+import io.chronik.server.membership.StaticBootstrap.PeerState;
+import io.chronik.server.peer.PeerNetwork;
+import io.chronik.server.peer.PeerNetwork.Purpose;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+
+/// Asks nodes for their cluster, at addresses that the operator named.
+public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.Query {
+    private static final int TIMEOUT_MS = 1_000;
+
+    @Override
+    public CompletionStage<PeerState> send(HostPort address) {
+        return network.to(address, Purpose.PROBE)
+                .send(new DescribeClusterRequest.Builder(new DescribeClusterRequestData()), TIMEOUT_MS)
+                .thenApply(answer -> {
+                    try {
+                        return ClusterDiscovery.read(((DescribeClusterResponse) answer.body()).data());
+                    } finally {
+                        answer.release().run();
+                    }
+                });
+    }
+}

@@ -1,0 +1,65 @@
+package io.chronik.server.net;
+
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+
+/// A request as a layer before its handler hands it on. What the layer does not change is the request's own.
+public abstract class DelegatingRequest implements ClientRequest {
+    /// As it came to this layer.
+    protected final ClientRequest request;
+
+    public DelegatingRequest(ClientRequest request) {
+        this.request = request;
+    }
+
+    @Override
+    public RequestHeader header() {
+        return request.header();
+    }
+
+    @Override
+    public AbstractRequest body() {
+        return request.body();
+    }
+
+    @Override
+    public ClientConnection connection() {
+        return request.connection();
+    }
+
+    @Override
+    public long receivedNs() {
+        return request.receivedNs();
+    }
+
+    @Override
+    public int bytes() {
+        return request.bytes();
+    }
+
+    @Override
+    public void reply(AbstractResponse response) {
+        request.reply(response);
+    }
+
+    @Override
+    public void replyNothing() {
+        request.replyNothing();
+    }
+
+    @Override
+    public void close(String reason) {
+        request.close(reason);
+    }
+
+    @Override
+    public void fail(Throwable failure) {
+        request.fail(failure);
+    }
+
+    @Override
+    public void offLoop(Runnable work) {
+        request.offLoop(work);
+    }
+}

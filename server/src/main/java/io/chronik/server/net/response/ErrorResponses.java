@@ -1,0 +1,32 @@
+package io.chronik.server.net.response;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.UnknownServerException;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/// What becomes of a request whose work has failed.
+public final class ErrorResponses {
+    private ErrorResponses() {}
+
+    /// Futures wrap what went wrong.
+    public static Throwable causeOf(Throwable failure) {
+        Throwable cause = failure;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+                && cause.getCause() != null) cause = cause.getCause();
+        return cause;
+    }
+
+    /// The error in the form that `request` has for it. The connection ends where it has none: a Produce with acks=0.
+    public static RequestOutcome of(AbstractRequest request, Throwable failure) {
+        try {
+            Throwable told = failure instanceof ApiException ? failure : new UnknownServerException("internal error");
+            AbstractResponse response = request.getErrorResponse(told);
+            return response == null ? new RequestOutcome.Close("handler failed") : new RequestOutcome.Body(response);
+        } catch (RuntimeException noErrorResponse) {
+            return new RequestOutcome.Close("handler failed");
+        }
+    }
+}

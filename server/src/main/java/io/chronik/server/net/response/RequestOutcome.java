@@ -1,0 +1,26 @@
+package io.chronik.server.net.response;
+
+import io.netty.buffer.ByteBuf;
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/// What becomes of a request, in its turn.
+public sealed interface RequestOutcome {
+    record Body(AbstractResponse response) implements RequestOutcome {}
+
+    /// A whole encoded frame.
+    record Encoded(ByteBuf frame) implements RequestOutcome {}
+
+    record Nothing() implements RequestOutcome {}
+
+    record Close(String reason) implements RequestOutcome {}
+
+    /// Gives back what the reply holds, when it will not be sent.
+    default void discard() {
+        switch (this) {
+            case Body(AbstractResponse response) -> ResponseSlices.close(response);
+            case Encoded(ByteBuf frame) -> frame.release();
+            case Nothing() -> {}
+            case Close(String _) -> {}
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.chronik.server.net.tls;
+
+import io.chronik.server.logging.RateLimitedLogger;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+
+/// The handshake of a connection that this node opened: what is behind it hears that the connection is open when the
+/// other side is known.
+public final class OutboundTlsHandshake extends ChannelInboundHandlerAdapter {
+    private final OutboundTls tls;
+    private final RateLimitedLogger failures;
+
+    public OutboundTlsHandshake(OutboundTls tls, RateLimitedLogger failures) {
+        this.failures = failures;
+        this.tls = tls;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        // Not yet.
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof SslHandshakeCompletionEvent completion)) return;
+        if (!completion.isSuccess()) {
+            fail(context, completion.cause(), HandshakeFailure.reason(completion.cause()));
+            return;
+        }
+        try {
+            tls.checkPeer(context.pipeline().get(SslHandler.class).engine().getSession());
+        } catch (RuntimeException stranger) {
+            fail(context, stranger, String.valueOf(stranger.getMessage()));
+            return;
+        }
+        context.fireChannelActive();
+        context.pipeline().remove(this);
+    }
+
+    private void fail(ChannelHandlerContext context, Throwable cause, String reason) {
+        failures.line()
+                .addKeyValue("peer", context.channel().remoteAddress())
+                .addKeyValue("reason", reason)
+                .log("no TLS connection to another node");
+        context.fireExceptionCaught(cause);
+        var _ = context.close();
+    }
+}

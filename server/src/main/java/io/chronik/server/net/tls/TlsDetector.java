@@ -1,0 +1,67 @@
+package io.chronik.server.net.tls;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.chronik.server.net.tls.Encryption.Mode;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.util.List;
+
+/// Waits for what a connection begins with, and puts TLS in its own place or nothing.
+///
+/// A connection that does not say hello costs no more than its socket: the engine is made when the whole hello is
+/// there.
+public final class TlsDetector extends ByteToMessageDecoder {
+    private static final int HANDSHAKE = 0x16;
+    private static final int HEADER_BYTES = 5;
+    /// What a record may have, by RFC 8446.
+    private static final int MAX_RECORD_BYTES = 16 * 1024 + 256;
+
+    private final Mode mode;
+    private final TlsHandshake handshake;
+    private boolean timed;
+
+    public TlsDetector(Mode mode, TlsHandshake handshake) {
+        this.mode = mode;
+        this.handshake = handshake;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        if (mode == Mode.REQUIRED) startTimer(context);
+    }
+
+    private void startTimer(ChannelHandlerContext context) {
+        if (timed) return;
+        timed = true;
+        var timer = context.executor()
+                .schedule(
+                        () -> {
+                            if (!context.isRemoved()) handshake.refuse(context, "no TLS hello in time");
+                        },
+                        handshake.maxMs(),
+                        MILLISECONDS);
+        context.channel().closeFuture().addListener(_ -> timer.cancel(false));
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf bytes, List<Object> out) {
+        int first = bytes.getUnsignedByte(bytes.readerIndex());
+        if (first != HANDSHAKE) {
+            if (mode != Mode.REQUIRED) context.pipeline().remove(this);
+            else {
+                bytes.skipBytes(bytes.readableBytes());
+                handshake.refuse(context, "the client does not speak TLS, and this listener takes nothing else");
+            }
+            return;
+        }
+        startTimer(context);
+        if (bytes.readableBytes() < HEADER_BYTES) return;
+        int recordBytes = bytes.getUnsignedShort(bytes.readerIndex() + 3);
+        if (recordBytes > MAX_RECORD_BYTES) {
+            bytes.skipBytes(bytes.readableBytes());
+            handshake.refuse(context, "malformed TLS hello");
+        } else if (bytes.readableBytes() >= HEADER_BYTES + recordBytes) handshake.begin(context);
+    }
+}

@@ -1,0 +1,134 @@
+package io.chronik.server.net.transport;
+
+import io.chronik.server.logging.RateLimitedLogger;
+import io.chronik.server.net.frame.BadFrame;
+import io.chronik.server.net.frame.FrameReader;
+import io.chronik.server.net.frame.FrameReceiveAllocator;
+import io.chronik.server.net.frame.MemoryBudget;
+import io.chronik.server.net.tls.Encryption;
+import io.chronik.server.net.tls.OutboundTls;
+import io.chronik.server.net.tls.OutboundTlsHandshake;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/// A [OutboundConnection] over a Netty channel; everything on its event loop.
+///
+/// Memory for answers needs no budget: what comes in is what this node asked for.
+final class NettyOutboundConnection extends ChannelInboundHandlerAdapter implements OutboundConnection {
+    private final int maxFrameBytes;
+    private final Events events;
+    private @Nullable Channel channel;
+    private @Nullable FrameReader frames;
+    private @Nullable Throwable failure;
+    private boolean closing;
+    private boolean told;
+    private Runnable onAnswered = () -> {};
+
+    NettyOutboundConnection(int maxFrameBytes, Events events) {
+        this.maxFrameBytes = maxFrameBytes;
+        this.events = events;
+    }
+
+    /// `answered` runs when the other side has sent its first frame: so it takes what it was sent.
+    ChannelHandler initializer(OutboundTls tls, RateLimitedLogger failures, Runnable answered) {
+        onAnswered = answered;
+        return new ChannelInitializer<>() {
+            @Override
+            protected void initChannel(Channel opened) {
+                FrameReader reader = new FrameReader(maxFrameBytes, new MemoryBudget(Long.MAX_VALUE), opened.alloc());
+                channel = opened;
+                frames = reader;
+                opened.config().setRecvByteBufAllocator(new FrameReceiveAllocator(reader));
+                if (tls.mode() != Encryption.Mode.NEVER) {
+                    reader.behindTls();
+                    opened.pipeline()
+                            .addLast(
+                                    tls.clientContext().newHandler(opened.alloc()),
+                                    new OutboundTlsHandshake(tls, failures));
+                }
+                opened.pipeline().addLast(NettyOutboundConnection.this);
+                if (closing) {
+                    var _ = opened.close();
+                }
+            }
+        };
+    }
+
+    @Override
+    public void send(ByteBuffer frame) {
+        Channel open = channel;
+        if (open == null || closing) return;
+        ByteBuf size = open.alloc().ioBuffer(4).writeInt(frame.remaining());
+        var _ = open.write(size, open.voidPromise());
+        open.writeAndFlush(Unpooled.wrappedBuffer(frame)).addListener(sent -> {
+            if (!sent.isSuccess()) breakOff(sent.cause());
+        });
+    }
+
+    @Override
+    public void close() {
+        closing = true;
+        if (channel != null) {
+            var _ = channel.close();
+        }
+    }
+
+    private void breakOff(@Nullable Throwable cause) {
+        if (failure == null) failure = cause;
+        close();
+    }
+
+    /// The connection was not made.
+    void failed(Throwable cause) {
+        if (failure == null) failure = cause;
+        tellClosed();
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        if (!closing) events.onOpen();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object bytes) {
+        FrameReader reader = frames;
+        if (reader == null || closing) {
+            ((ByteBuf) bytes).release();
+            return;
+        }
+        reader.offer((ByteBuf) bytes);
+        try {
+            for (FrameReader.Frame frame; !closing && (frame = reader.next()) != null; ) {
+                onAnswered.run();
+                events.onFrame(frame.bytes().nioBuffer(), frame::release);
+            }
+        } catch (BadFrame e) {
+            breakOff(e);
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        breakOff(cause);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (frames != null) frames.close();
+        tellClosed();
+    }
+
+    private void tellClosed() {
+        closing = true;
+        if (told) return;
+        told = true;
+        events.onClosed(failure);
+    }
+}

@@ -1,0 +1,39 @@
+package io.chronik.server.quorum.directory;
+
+import io.chronik.metadata.ImageDelta;
+import io.chronik.server.quorum.ImageListener;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Closes the directory of the metadata log to other users of the machine, from the first user of the cluster on: what
+/// can be tried against his password is in there.
+public final class MetadataDirectoryPermissions implements ImageListener {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataDirectoryPermissions.class);
+
+    private final Path directory;
+    private boolean closed;
+
+    public MetadataDirectoryPermissions(Path directory) {
+        this.directory = directory;
+    }
+
+    @Override
+    public void onImage(ImageDelta delta) {
+        if (closed || delta.after().security().credentials().isEmpty()) return;
+        closed = true;
+        try {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        } catch (UnsupportedOperationException _) {
+            // A file system without these rights.
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("directory", directory)
+                    .addKeyValue("reason", e.toString())
+                    .log("other users of this machine may read the keys of passwords");
+        }
+    }
+}
