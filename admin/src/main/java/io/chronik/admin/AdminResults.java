@@ -30,7 +30,7 @@ public final class AdminResults {
     public static <K, V> V resultFor(K key, Map<K, V> answers) {
         V answer = answers.get(key);
         if (answer == null) {
-            throw new Failure("the cluster said nothing about " + key);
+            throw new Failure("the cluster's response has no result for " + key);
         }
         return answer;
     }
@@ -50,7 +50,7 @@ public final class AdminResults {
             return message + ": " + reason(error.getCause());
         }
         if (error instanceof TimeoutException) {
-            return "no answer in time: " + message;
+            return "timeout: " + message;
         }
         if (error instanceof ApiException) {
             return errorName(error) + ": " + message;

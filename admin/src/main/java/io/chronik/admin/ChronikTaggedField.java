@@ -60,7 +60,7 @@ public final class ChronikTaggedField {
             }
             return Optional.empty();
         } catch (IOException e) {
-            throw new Failure("a node's answer cannot be read", e);
+            throw new Failure("cannot decode the tagged field in a node's response", e);
         }
     }
 

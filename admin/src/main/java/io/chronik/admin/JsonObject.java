@@ -28,15 +28,15 @@ public record JsonObject(Map<String, Optional<String>> fields) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
                 if (token == JsonToken.START_ARRAY || token == JsonToken.END_ARRAY) continue;
                 if (token != JsonToken.START_OBJECT)
-                    throw new Failure("line " + json.currentLocation().getLineNr() + ": a JSON object is expected");
-                if (objects.size() == most) throw new Failure("more JSON objects than " + most);
+                    throw new Failure("line " + json.currentLocation().getLineNr() + ": expected a JSON object");
+                if (objects.size() == most) throw new Failure("too many JSON objects; the limit is " + most);
                 objects.add(read(json, text));
             }
             return objects;
         } catch (JsonProcessingException e) {
             String line =
                     e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
-            throw new Failure(line + "no JSON: " + e.getOriginalMessage(), e);
+            throw new Failure(line + "invalid JSON: " + e.getOriginalMessage(), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -49,7 +49,8 @@ public record JsonObject(Map<String, Optional<String>> fields) {
     private static JsonObject read(JsonParser json, String text) throws IOException {
         Map<String, Optional<String>> fields = new LinkedHashMap<>();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-            if (fields.size() == MAX_FIELDS) throw new Failure("a JSON object has more fields than " + MAX_FIELDS);
+            if (fields.size() == MAX_FIELDS)
+                throw new Failure("a JSON object has too many fields; the limit is " + MAX_FIELDS);
             JsonToken token = json.nextToken();
             if (token.isStructStart()) {
                 int from = (int) json.currentTokenLocation().getCharOffset();
@@ -79,7 +80,7 @@ public record JsonObject(Map<String, Optional<String>> fields) {
     public Optional<Long> number(String name, long least, long most) {
         return find(name).map(String::strip).map(text -> {
             if (!text.matches("-?[0-9]{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > most)
-                throw new Failure(name + " is a whole number from " + least + " to " + most + ", not " + text);
+                throw new Failure(name + " must be an integer from " + least + " to " + most + ", not " + text);
             return Long.valueOf(text);
         });
     }
@@ -88,7 +89,7 @@ public record JsonObject(Map<String, Optional<String>> fields) {
     public String oneOf(String name, String... choices) {
         String text = find(name).orElse(choices[0]);
         if (!List.of(choices).contains(text))
-            throw new Failure(name + " is one of " + String.join(", ", choices) + ", not " + text);
+            throw new Failure(name + " must be one of " + String.join(", ", choices) + ", not " + text);
         return text;
     }
 

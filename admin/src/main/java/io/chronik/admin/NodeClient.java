@@ -58,13 +58,13 @@ public final class NodeClient implements AutoCloseable {
     public <T extends AbstractResponse> T send(Node node, AbstractRequest.Builder<?> request, Class<T> answer) {
         try {
             if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeoutMs))
-                throw new IOException("no connection in time");
+                throw new IOException("connection timed out");
             var sent = client.newClientRequest(node.idString(), request, Time.SYSTEM.milliseconds(), true);
             return answer.cast(
                     NetworkClientUtils.sendAndReceive(client, sent, Time.SYSTEM).responseBody());
         } catch (IOException e) {
             client.close(node.idString());
-            throw new Failure("node " + node.id() + " does not answer", new NetworkException(e));
+            throw new Failure("node " + node.id() + " is not responding", new NetworkException(e));
         } catch (ApiException e) {
             throw new Failure(AdminResults.reason(e), e);
         }

@@ -41,7 +41,7 @@ public final class NotFound {
     public static String reason(Admin admin, Kind noun, String name, Throwable error) {
         return isNotFound(noun, error)
                 ? missing(noun, name, existing(admin, noun))
-                : noun + " " + name + ": " + AdminResults.reason(error);
+                : (noun == Kind.rule ? "ACL" : noun) + " " + name + ": " + AdminResults.reason(error);
     }
 
     public static boolean isNotFound(Kind noun, Throwable error) {
@@ -66,13 +66,13 @@ public final class NotFound {
 
     public static Failure node(int id, Collection<Node> nodes) {
         String ids = nodes.stream().map(Node::id).sorted().map(String::valueOf).collect(Collectors.joining(", "));
-        return new Failure("there is no node " + id + "; this cluster has " + ids);
+        return new Failure("node " + id + " does not exist; the cluster's nodes are " + ids);
     }
 
     static String missing(Kind noun, String name, Collection<String> existing) {
         String offer = DidYouMean.among(existing, name);
-        return "there is no " + noun + " " + name
-                + (offer.isEmpty() ? "; `chronik " + command(noun) + " list` shows what there is" : offer);
+        return noun + " " + name + " does not exist"
+                + (offer.isEmpty() ? "; run `chronik " + command(noun) + " list` to see the existing ones" : offer);
     }
 
     private static String command(Kind noun) {

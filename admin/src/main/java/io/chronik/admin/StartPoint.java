@@ -48,7 +48,7 @@ public sealed interface StartPoint {
             long number = Long.parseLong(text);
             return text.startsWith("-") ? new BeforeEnd(Math.negateExact(number)) : new At(number);
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IllegalArgumentException("'" + text + "' is none of " + SYNTAX, e);
+            throw new IllegalArgumentException("'" + text + "' is not a position; use " + SYNTAX, e);
         }
     }
 
@@ -64,8 +64,8 @@ public sealed interface StartPoint {
             return date(text).toEpochMilli();
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a time: write milliseconds since 1970, 2026-11-23, 2026-11-23T10:00:00Z"
-                            + " (without a zone: UTC) or -90m",
+                    "'" + text + "' is not a time; use milliseconds since the epoch, 2026-11-23, 2026-11-23T10:00:00Z"
+                            + " (UTC if no zone is given) or -90m",
                     e);
         }
     }
@@ -74,7 +74,7 @@ public sealed interface StartPoint {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'" + text + "' is too large for milliseconds since 1970", e);
+            throw new IllegalArgumentException("'" + text + "' is too large for milliseconds since the epoch", e);
         }
     }
 

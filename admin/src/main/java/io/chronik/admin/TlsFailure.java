@@ -14,32 +14,33 @@ final class TlsFailure {
         String detail = innermost(error);
         String lower = detail.toLowerCase(Locale.ROOT);
         if (lower.contains("certification path") || lower.contains("path building") || lower.contains("trust anchor"))
-            return "the node's certificate is not from an authority that this client trusts; ssl.truststore.location"
-                    + " must name the file with the cluster's, authority.pem of `chronik security init`";
+            return "the node's certificate is not signed by a CA that this client trusts; set"
+                    + " ssl.truststore.location to the cluster's CA certificate, such as authority.pem from"
+                    + " `chronik security init`";
         if (lower.contains("no name matching") || lower.contains("subject alternative"))
-            return "the node's certificate is for other names than the one that was connected to: " + detail;
+            return "the node's certificate does not match the host name that this client connected to: " + detail;
         if (lower.contains("notafter") || lower.contains("expired on"))
-            return "the node's certificate has ended: `chronik security renew` makes a new one; " + detail;
+            return "the node's certificate has expired; rotate it with `chronik security renew`: " + detail;
         if (lower.contains("notbefore"))
-            return "the node's certificate is not valid yet; are the clocks right? " + detail;
+            return "the node's certificate is not valid yet; check the clocks of both machines: " + detail;
         if (lower.contains("unrecognized ssl message") || lower.contains("plaintext connection"))
-            return "there is no TLS at this address; security.protocol must be PLAINTEXT or SASL_PLAINTEXT there";
+            return "this listener does not use TLS; set security.protocol to PLAINTEXT or SASL_PLAINTEXT";
         int alert = lower.indexOf(ALERT);
         if (alert >= 0) return alert(lower.substring(alert + ALERT.length()));
-        return "TLS failed: " + detail;
+        return "TLS handshake failed: " + detail;
     }
 
     /// What the other side said (RFC 8446, 6.2).
     private static String alert(String name) {
         return switch (name) {
             case "certificate_required", "bad_certificate" ->
-                "the node wants to see a certificate of this client, from an authority that the node trusts:"
-                        + " ssl.keystore.location must name the file with one (" + name + ")";
+                "the node requires a client certificate signed by a CA that it trusts; set"
+                        + " ssl.keystore.location to a file with one (" + name + ")";
             case "unknown_ca", "certificate_unknown", "access_denied" ->
-                "the node does not take this client's certificate: it is not from an authority that the node trusts ("
-                        + name + ")";
-            case "certificate_expired" -> "this client's certificate has ended (" + name + ")";
-            default -> "the node refuses TLS with this client: " + name;
+                "the node rejected this client's certificate: it is not signed by a CA that the node trusts (" + name
+                        + ")";
+            case "certificate_expired" -> "this client's certificate has expired (" + name + ")";
+            default -> "the node rejected the TLS handshake: " + name;
         };
     }
 

@@ -12,11 +12,11 @@ class NotFoundTest {
     @Test
     void whatIsMissingIsNamedWithWhatIsNearIt() {
         assertThat(NotFound.missing(NotFound.Kind.topic, "orderz", List.of("orders", "x")))
-                .isEqualTo("there is no topic orderz; did you mean orders?");
+                .isEqualTo("topic orderz does not exist; did you mean orders?");
         assertThat(NotFound.missing(NotFound.Kind.group, "billing", List.of()))
-                .isEqualTo("there is no group billing; `chronik group list` shows what there is");
+                .isEqualTo("group billing does not exist; run `chronik group list` to see the existing ones");
         assertThat(NotFound.node(7, List.of(new Node(3, "h", 1), new Node(1, "h", 1))))
-                .hasMessage("there is no node 7; this cluster has 1, 3");
+                .hasMessage("node 7 does not exist; the cluster's nodes are 1, 3");
     }
 
     @Test

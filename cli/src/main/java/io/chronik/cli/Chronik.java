@@ -1,29 +1,11 @@
 package io.chronik.cli;
 
 import io.chronik.cli.client.CommandGroup;
-import io.chronik.cli.cluster.ClusterCommand;
-import io.chronik.cli.cluster.HealthCommand;
-import io.chronik.cli.completion.CompletionCommand;
-import io.chronik.cli.dev.DevCommand;
-import io.chronik.cli.generate.GenerateCommand;
-import io.chronik.cli.group.GroupCommand;
-import io.chronik.cli.member.NodeCommand;
-import io.chronik.cli.metadata.MetadataCommand;
-import io.chronik.cli.node.StartCommand;
-import io.chronik.cli.output.HelpCommand;
 import io.chronik.cli.output.HelpOption;
 import io.chronik.cli.output.Terminal;
 import io.chronik.cli.output.Version;
-import io.chronik.cli.record.ConsumeCommand;
-import io.chronik.cli.record.ProduceCommand;
-import io.chronik.cli.security.SecurityCommand;
-import io.chronik.cli.seed.DemoCommand;
-import io.chronik.cli.segment.LogCommand;
-import io.chronik.cli.topic.TopicCommand;
-import io.chronik.cli.transaction.TransactionCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +20,8 @@ import picocli.CommandLine.RunLast;
 
 /// The `chronik` command. Exit codes: 0 done, 1 failed, 2 the command line makes no sense.
 ///
-/// It has no annotations, so that a node starts without any: see [StartCommand].
+/// It has no annotations, so that a node starts without any: see `StartCommand`.
 public final class Chronik implements Callable<Integer> {
-    private static final String HELP = "help";
     private static final int WIDEST_HELP = 100;
     /// picocli takes no less.
     private static final int NARROWEST_HELP = 55;
@@ -55,16 +36,16 @@ public final class Chronik implements Callable<Integer> {
                         .description("Show the version.")
                         .build())
                 .usageMessage()
-                .description("A durable event log that Kafka clients use.")
+                .description("A durable event log that speaks the Kafka protocol.")
                 .synopsisSubcommandLabel("COMMAND")
                 .footer(
                         "",
                         "Examples:",
                         "  chronik start                                start a node on 127.0.0.1:9092",
                         "  echo hello | chronik produce greetings       produce a record",
-                        "  chronik consume greetings -e                 print the topic",
+                        "  chronik consume greetings -e                 print the topic's records",
                         "",
-                        "Each command has its own --help. CHRONIK_BOOTSTRAP names the cluster for all of them.");
+                        "Run `chronik COMMAND --help` for details. Set CHRONIK_BOOTSTRAP to choose the cluster.");
     }
 
     public static void main(String[] args) {
@@ -96,18 +77,18 @@ public final class Chronik implements Callable<Integer> {
     /// The command line that `args` need: making a command's model costs start-up time, so only the command that is
     /// named is made, and all of them when none is.
     public static CommandLine commandLine(String... args) {
-        Map<String, Supplier<Object>> commands = commands();
+        Map<String, Supplier<Object>> commands = Commands.all();
         CommandLine line = new CommandLine(new Chronik().spec);
         List<String> named =
                 Arrays.stream(args).filter(arg -> !arg.startsWith("-")).limit(1).toList();
-        boolean one = !named.isEmpty() && !named.contains(HELP) && commands.containsKey(named.getFirst());
+        boolean one = !named.isEmpty() && !named.contains(Commands.HELP) && commands.containsKey(named.getFirst());
         List<String> following = one && named.contains(args[0]) ? List.of(args).subList(1, args.length) : List.of();
-        commands.forEach((name, maker) -> {
+        commands.forEach((name, factory) -> {
             if (!one || name.equals(named.getFirst())) {
-                line.addSubcommand(name, CommandGroup.model(maker.get(), following));
+                line.addSubcommand(name, CommandGroup.model(factory.get(), following));
             }
         });
-        Optional.ofNullable(line.getSubcommands().get(HELP))
+        Optional.ofNullable(line.getSubcommands().get(Commands.HELP))
                 .ifPresent(help -> help.getCommandSpec().usageMessage().hidden(false));
         line.getCommandSpec().version("chronik " + Version.text());
         ErrorReporter errors = new ErrorReporter();
@@ -119,40 +100,17 @@ public final class Chronik implements Callable<Integer> {
                 .setUsageHelpWidth(helpWidth(System.getenv("COLUMNS")));
     }
 
-    private static Map<String, Supplier<Object>> commands() {
-        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("start", () -> new StartCommand().spec());
-        commands.put("topic", TopicCommand::new);
-        commands.put("produce", ProduceCommand::new);
-        commands.put("consume", ConsumeCommand::new);
-        commands.put("group", GroupCommand::new);
-        commands.put("transactions", TransactionCommand::new);
-        commands.put("cluster", ClusterCommand::new);
-        commands.put("node", NodeCommand::new);
-        commands.put("health", HealthCommand::new);
-        commands.put("security", SecurityCommand::new);
-        commands.put("demo", DemoCommand::new);
-        commands.put("dev", DevCommand::new);
-        commands.put("generate", GenerateCommand::new);
-        commands.put("log", LogCommand::new);
-        commands.put("metadata", MetadataCommand::new);
-        commands.put("version", VersionCommand::new);
-        commands.put("completion", () -> new CompletionCommand(Chronik::commandLine));
-        commands.put(HELP, HelpCommand::new);
-        return commands;
-    }
-
     @Override
     public Integer call() {
         PrintWriter err = spec.commandLine().getErr();
-        err.println("chronik: say what to do: " + String.join(", ", CommandGroup.commands(spec)));
+        err.println("chronik: missing command; choose one of: " + String.join(", ", CommandGroup.commands(spec)));
         err.println();
-        err.println("First start a node, then use it from another terminal:");
+        err.println("To get started, start a node and use it from another terminal:");
         err.println("  chronik start");
         err.println("  echo hello | chronik produce greetings");
         err.println("  chronik consume greetings -e");
         err.println();
-        err.println("`chronik --help` says what each command does, `chronik topic --help` more about one.");
+        err.println("Run `chronik --help` for a summary of all commands, or `chronik COMMAND --help` for details.");
         err.flush();
         return CommandLine.ExitCode.USAGE;
     }

@@ -75,11 +75,11 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
                     .filter(option -> !option.hidden())
                     .map(option -> option.longestName())
                     .toList();
-            return "there is no option " + OneLine.of(name) + DidYouMean.among(options, name);
+            return "unknown option " + OneLine.of(name) + DidYouMean.among(options, name);
         }
         List<String> commands = CommandGroup.commands(spec);
         return commands.isEmpty()
-                ? "there is one argument too many: " + OneLine.of(written)
-                : "there is no command " + OneLine.of(written) + DidYouMean.among(commands, written);
+                ? "unexpected argument: " + OneLine.of(written)
+                : "unknown command " + OneLine.of(written) + DidYouMean.among(commands, written);
     }
 }

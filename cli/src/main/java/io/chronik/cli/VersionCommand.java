@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 /// `chronik version`.
 @Command(
         name = "version",
-        description = "Show the version of Chronik, of the Kafka protocol it speaks and of Java.",
+        description = "Show the versions of Chronik, the Kafka protocol and Java.",
         footer = {"", "Examples:", "  chronik version", "  chronik version -o json"})
 final class VersionCommand implements Callable<Integer> {
     @Mixin

@@ -63,6 +63,38 @@ class CommandLineTest {
     }
 
     @Test
+    void usualKafkaWordsAreVisibleAliases() {
+        assertThat(run("node", "decommission", "--help").out).startsWith("Usage: chronik node remove");
+        assertThat(run("node", "--help").out).contains("remove, rm, decommission");
+        assertThat(run("security", "rotate", "--help").out)
+                .startsWith("Usage: chronik security renew")
+                .contains("--ca, --authority");
+        assertThat(run("security", "--help").out).contains("renew, rotate");
+        assertThat(run("group", "reset-offsets", "--help").out).startsWith("Usage: chronik group reset");
+        assertThat(run("--help").out).contains("\n  acl ");
+        assertThat(run("acl", "add", "ann", "read", "topic:orders", "-b", REFUSED).err)
+                .startsWith("chronik: cannot connect to " + REFUSED);
+    }
+
+    @Test
+    void onlyTheNamedCommandIsBuilt() {
+        CommandLine line = Chronik.commandLine("node", "decommission", "3");
+
+        assertThat(line.getSubcommands()).containsOnlyKeys("node");
+        assertThat(line.getSubcommands().values())
+                .singleElement()
+                .satisfies(node ->
+                        assertThat(node.getSubcommands()).containsOnlyKeys("help", "remove", "rm", "decommission"));
+    }
+
+    @Test
+    void everyCommandIsRegisteredUnderItsOwnName() {
+        Commands.all()
+                .forEach((name, factory) -> assertThat(new CommandLine(factory.get()).getCommandName())
+                        .isEqualTo(name));
+    }
+
+    @Test
     void helpOfAnUnknownCommandOffersANearOne() {
         Run run = run("help", "topics");
         assertThat(run.exitCode).isEqualTo(2);
@@ -72,7 +104,7 @@ class CommandLineTest {
     @Test
     void misspeltOptionOffersANearOne() {
         assertThat(run("topic", "create", "a", "--partition=3").err)
-                .startsWith("chronik: there is no option --partition; did you mean --partitions?");
+                .startsWith("chronik: unknown option --partition; did you mean --partitions?");
         assertThat(run("topic", "create", "a", "--if_not_exists").err).contains("did you mean --if-not-exists?");
     }
 
@@ -96,7 +128,8 @@ class CommandLineTest {
     void missingCommandIsAUsageErrorThatListsThemAndSaysWhatComesFirst() {
         Run run = run();
         assertThat(run.exitCode).isEqualTo(2);
-        assertThat(run.err).contains("start, topic, produce, consume", "First start a node", "  chronik start\n");
+        assertThat(run.err)
+                .contains("start, topic, produce, consume", "To get started, start a node", "  chronik start\n");
         assertThat(run("topic").err).contains("create, list, describe, alter, delete (see");
     }
 

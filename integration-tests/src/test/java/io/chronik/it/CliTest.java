@@ -133,13 +133,15 @@ class CliTest {
                 "topic delete cli_Near",
                 "topic alter cli_Near -p 3",
                 "group reset cli-none --to start -t cli_Near")) {
-            assertThat(complaint(line)).as(line).isEqualTo("there is no topic cli_Near; did you mean cli-near?");
+            assertThat(complaint(line)).as(line).isEqualTo("topic cli_Near does not exist; did you mean cli-near?");
         }
         for (String line : List.of("describe cli-none", "delete cli-none", "reset cli-none --to start")) {
-            assertThat(complaint("group " + line)).as(line).startsWith("there is no group cli-none");
+            assertThat(complaint("group " + line)).as(line).startsWith("group cli-none does not exist");
         }
         for (String line : List.of("drain 77", "remove 77", "add-voter 77", "remove-voter 77")) {
-            assertThat(complaint("node " + line)).as(line).isEqualTo("there is no node 77; this cluster has 1");
+            assertThat(complaint("node " + line))
+                    .as(line)
+                    .isEqualTo("node 77 does not exist; the cluster's nodes are 1");
         }
     }
 

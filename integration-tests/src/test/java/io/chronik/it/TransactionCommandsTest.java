@@ -81,14 +81,15 @@ class TransactionCommandsTest {
         chronik("topic create cli-txn-none").expectSuccess();
         try (var producer = begun(NODE, "cli-txn-done", "cli-txn-none")) {
             assertThat(complaint("transactions abort --hanging cli-txn-none:0@0"))
-                    .contains("it does not hang: abort it by its transactional id, cli-txn-done");
+                    .contains("the transaction is not hanging; abort it by its transactional ID, cli-txn-done");
             producer.commitTransaction();
         }
         assertThat(complaint("transactions abort cli-txn-done")).contains("INVALID_TXN_STATE", "no open transaction");
         assertThat(complaint("transactions abort cli-txn-don"))
-                .startsWith("there is no transaction cli-txn-don; did you mean cli-txn-done");
-        assertThat(complaint("transactions describe cli-txn-don")).startsWith("there is no transaction cli-txn-don;");
-        assertThat(complaint("transactions abort --hanging cli-txn-none:0@0")).contains("no open transaction begins");
+                .startsWith("transaction cli-txn-don does not exist; did you mean cli-txn-done");
+        assertThat(complaint("transactions describe cli-txn-don"))
+                .startsWith("transaction cli-txn-don does not exist;");
+        assertThat(complaint("transactions abort --hanging cli-txn-none:0@0")).contains("no open transaction starts");
         assertThat(complaint("transactions abort --hanging cli-txn-none:7@0")).contains("has no partition 7");
         assertThat(chronik("transactions abort").exitCode()).isEqualTo(2);
         assertThat(chronik("transactions abort --hanging cli-txn-none:0").exitCode())

@@ -136,6 +136,6 @@ public final class ChronikExtension
     }
 
     private void requireNotStarted() {
-        if (node != null) throw new IllegalStateException("topics and settings are declared before the node starts");
+        if (node != null) throw new IllegalStateException("declare topics and settings before the node starts");
     }
 }

@@ -29,7 +29,7 @@ final class NodeLoader extends URLClassLoader {
             if (shared == null) shared = new NodeLoader(unpacked());
             return shared.make();
         } catch (IOException | URISyntaxException | ReflectiveOperationException e) {
-            throw new IllegalStateException("the node cannot be loaded from chronik-junit", e);
+            throw new IllegalStateException("cannot load the node from the chronik-junit jar", e);
         }
     }
 

@@ -47,7 +47,7 @@ public record ClusterNodes(String clusterId, @Nullable Integer controller, List<
                 .filter(node -> Integer.valueOf(node.id()).equals(controller))
                 .findFirst()
                 .or(() -> active().stream().findFirst())
-                .orElseThrow(() -> new Failure("no node serves"));
+                .orElseThrow(() -> new Failure("no node is active"));
     }
 
     /// The nodes that are not fenced.

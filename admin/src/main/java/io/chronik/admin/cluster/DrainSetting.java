@@ -56,8 +56,8 @@ public final class DrainSetting {
     public static void cancel(Admin admin, Node target) {
         int node = target.id();
         if (target.isFenced()) {
-            throw new Failure(
-                    "node " + node + " is fenced, and only the node itself takes its settings: start it first");
+            throw new Failure("cannot cancel the drain: node " + node
+                    + " is fenced, and only a running node can change its settings; start it first");
         }
         set(admin, node, false);
     }

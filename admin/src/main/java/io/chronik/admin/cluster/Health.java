@@ -44,7 +44,7 @@ public record Health(
     public static List<String> problems(ClusterNodes members, PartitionHealth partitions) {
         List<String> problems = new ArrayList<>();
         if (members.active().isEmpty()) {
-            problems.add("no node is registered and alive");
+            problems.add("no node is active");
         }
         if (members.controller() == null) {
             problems.add("no controller is elected");
@@ -53,7 +53,7 @@ public record Health(
         partitions
                 .underMinInSync()
                 .forEach(partition ->
-                        problems.add("partition " + partition + " has too few replicas in sync for acks=all"));
+                        problems.add("partition " + partition + " has too few in-sync replicas (ISR) for acks=all"));
         return problems;
     }
 
@@ -61,11 +61,11 @@ public record Health(
         List<String> warnings = new ArrayList<>();
         members.nodes().stream()
                 .filter(Node::isFenced)
-                .forEach(node -> warnings.add("node " + node.id() + " is fenced: registered, and not heard of"));
+                .forEach(node ->
+                        warnings.add("node " + node.id() + " is fenced: it is registered but not sending heartbeats"));
         int behind = partitions.underReplicated().size();
         if (behind > 0) {
-            warnings.add(
-                    behind + (behind == 1 ? " partition has" : " partitions have") + " replicas that are not in sync");
+            warnings.add(behind + (behind == 1 ? " partition is" : " partitions are") + " under-replicated");
         }
         return warnings;
     }

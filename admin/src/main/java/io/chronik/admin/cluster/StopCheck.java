@@ -50,7 +50,8 @@ public record StopCheck(
         if (voters.contains(node) && 2 * votes <= voters.size())
             reasons.add("the metadata quorum would lose its majority");
         if (!offline.isEmpty()) reasons.add(PartitionHealth.some(offline) + " would have no leader");
-        if (!refusing.isEmpty()) reasons.add(PartitionHealth.some(refusing) + " would refuse acks=all");
+        if (!refusing.isEmpty())
+            reasons.add(PartitionHealth.some(refusing) + " would have too few in-sync replicas (ISR) for acks=all");
         return reasons;
     }
 }

@@ -132,7 +132,7 @@ public final class NextRecord {
             }
             return null;
         } catch (KafkaException e) {
-            throw new Failure("the batch at offset " + batch.baseOffset() + " cannot be read", e);
+            throw new Failure("cannot read the batch at offset " + batch.baseOffset(), e);
         }
     }
 

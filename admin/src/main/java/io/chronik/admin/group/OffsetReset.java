@@ -53,10 +53,11 @@ public record OffsetReset(Admin admin, String group) {
             case ResetTarget.Place(StartPoint point) -> moves(committed, offsets.of(point, partitions));
             case ResetTarget.Shift(long by) -> moves(committed, shifted(offsets, partitions, committed, by));
             case ResetTarget.Undo() -> {
-                if (!arguments.isEmpty()) throw new Failure("a reset is undone as a whole: name no topic");
+                if (!arguments.isEmpty())
+                    throw new Failure("undo applies to the whole reset and cannot be limited to a topic");
                 yield ResetMark.undo(commits)
-                        .orElseThrow(
-                                () -> new Failure("group " + group + " has no reset to undo, or has committed since"));
+                        .orElseThrow(() -> new Failure(
+                                "group " + group + " has no reset to undo, or has committed offsets since the reset"));
             }
         };
     }
@@ -123,13 +124,14 @@ public record OffsetReset(Admin admin, String group) {
             } catch (Failure e) {
                 throw e.getCause() == null ? e : absent(e.getCause());
             }
-            throw new Failure("group " + group + " has no committed offsets; name topics with -t");
+            throw new Failure("group " + group + " has no committed offsets; choose the topics to reset with -t");
         }
         return new ArrayList<>(partitions);
     }
 
     private Failure absent(Throwable cause) {
-        return new Failure(NotFound.reason(admin, NotFound.Kind.group, group, cause) + " (-t TOPIC makes it)", cause);
+        return new Failure(
+                NotFound.reason(admin, NotFound.Kind.group, group, cause) + " (pass -t TOPIC to create it)", cause);
     }
 
     private List<TopicPartition> existing(List<PartitionsArgument> arguments) {
@@ -144,8 +146,8 @@ public record OffsetReset(Admin admin, String group) {
                     .filter(p -> p < 0 || p >= count)
                     .findFirst()
                     .ifPresent(missing -> {
-                        throw new Failure(
-                                "topic " + argument.topic() + " has no partition " + missing + "; it has " + count);
+                        throw new Failure("topic " + argument.topic() + " has no partition " + missing
+                                + "; its partition count is " + count);
                     });
             for (int partition = 0; partition < count; partition++) {
                 if (argument.includes(partition)) {
@@ -164,7 +166,7 @@ public record OffsetReset(Admin admin, String group) {
         for (TopicPartition partition : partitions) {
             Long at = committed.get(partition);
             if (at == null) {
-                throw new Failure("group " + group + " has nothing committed for " + partition + " to shift from");
+                throw new Failure("group " + group + " has no committed offset for " + partition + " to shift from");
             }
             long start = starts.getOrDefault(partition, 0L);
             shifted.put(partition, Math.clamp(at + by, start, Math.max(start, ends.getOrDefault(partition, start))));
@@ -186,7 +188,7 @@ public record OffsetReset(Admin admin, String group) {
         }
         if (!description.members().isEmpty()) {
             throw new Failure("group " + group + " is " + description.groupState() + " with "
-                    + description.members().size() + " members; stop them first");
+                    + description.members().size() + " members; stop its consumers before resetting offsets");
         }
     }
 }

@@ -22,7 +22,7 @@ public record PartitionsArgument(String topic, List<Integer> partitions) {
                             .map(Integer::valueOf)
                             .toList());
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("'" + text + "': write TOPIC or TOPIC:0,3", e);
+            throw new IllegalArgumentException("'" + text + "': expected TOPIC or TOPIC:0,3", e);
         }
     }
 }

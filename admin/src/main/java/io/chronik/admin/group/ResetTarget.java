@@ -21,7 +21,7 @@ public sealed interface ResetTarget {
             try {
                 return new Shift(Long.parseLong(text.substring("shift:".length())));
             } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("'" + text + "': write shift:-10 or shift:+10", e);
+                throw new IllegalArgumentException("'" + text + "': expected shift:-10 or shift:+10", e);
             }
         }
         return new Place(StartPoint.parse(text, now));

@@ -20,7 +20,7 @@ final class BoundedRegex {
         try {
             pattern = Pattern.compile(text);
         } catch (PatternSyntaxException e) {
-            throw new Failure("/" + text + "/ is no regular expression: " + e.getDescription(), e);
+            throw new Failure("/" + text + "/ is not a valid regular expression: " + e.getDescription(), e);
         }
     }
 
@@ -28,7 +28,7 @@ final class BoundedRegex {
         if (run == null) return false;
         if ((long) run.size() * pattern.programSize() > MAX_STEPS)
             throw new Failure("/" + pattern + "/ would take too long for a record of " + run.size()
-                    + " bytes: its limit is " + MAX_STEPS / pattern.programSize() + " bytes; write a shorter one");
+                    + " bytes: its limit is " + MAX_STEPS / pattern.programSize() + " bytes; use a shorter expression");
         return pattern.matcher(run.text()).find();
     }
 }

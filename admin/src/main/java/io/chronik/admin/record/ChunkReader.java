@@ -53,7 +53,7 @@ final class ChunkReader {
         long first = Math.max(from, piece.startOffset());
         for (MutableRecordBatch any : piece.batches().batches()) {
             if (!(any instanceof DefaultRecordBatch batch))
-                throw new Failure("records of a format before Kafka 0.11 are not read");
+                throw new Failure("message formats older than Kafka 0.11 are not supported");
             if (batch.baseOffset() >= end) return end;
             if (effort.bytes >= enough) break;
             ByteBuffer records = isShown(batch) ? unpacked(batch, position) : ByteBuffer.allocate(0);
@@ -94,7 +94,7 @@ final class ChunkReader {
             effort.tooLarge++;
             return ByteBuffer.allocate(0);
         } catch (IOException e) {
-            throw new Failure("the batch at offset " + batch.baseOffset() + " cannot be unpacked", e);
+            throw new Failure("cannot decompress the batch at offset " + batch.baseOffset(), e);
         }
     }
 

@@ -23,7 +23,8 @@ public final class Filter {
     /// @throws Failure for a filter that is too long, has an unclosed group, or has an invalid regular expression
     public static Filter parse(String text) {
         if (text.length() > MAX_LENGTH)
-            throw new Failure("a filter has at most " + MAX_LENGTH + " characters, and this one has " + text.length());
+            throw new Failure(
+                    "a filter can have at most " + MAX_LENGTH + " characters, and this one has " + text.length());
         return new Filter(text, FilterParser.parse(text));
     }
 

@@ -18,7 +18,7 @@ public record NewRecord(@Nullable Integer partition, SimpleRecord record) {
         Header[] headers = json.objects("headers").stream()
                 .map(header -> new RecordHeader(header.text("key"), bytes(header, "value")))
                 .toArray(Header[]::new);
-        if (!json.has("value")) throw new Failure("value is missing; null makes a tombstone");
+        if (!json.has("value")) throw new Failure("value is missing; use null for a tombstone");
         return new NewRecord(
                 json.number("partition", 0, Integer.MAX_VALUE)
                         .map(Long::intValue)
@@ -35,10 +35,10 @@ public record NewRecord(@Nullable Integer partition, SimpleRecord record) {
                 case "text" -> text.getBytes(UTF_8);
                 case "base64" -> Base64.getDecoder().decode(text.replaceAll("\\s", ""));
                 case "hex" -> HexFormat.of().parseHex(text.replaceAll("\\s", ""));
-                default -> throw new Failure(name + "Encoding is text, base64 or hex, not " + encoding);
+                default -> throw new Failure(name + "Encoding must be text, base64 or hex, not " + encoding);
             };
         } catch (IllegalArgumentException e) {
-            throw new Failure(name + " is no " + encoding + ": " + e.getMessage(), e);
+            throw new Failure(name + " is not valid " + encoding + ": " + e.getMessage(), e);
         }
     }
 }

@@ -102,8 +102,8 @@ public final class Search {
                 new Query(Filter.ALL, false, 1, shownBytes),
                 budget);
         if (page.tooLarge > 0)
-            throw new Failure(
-                    "the batch at offset " + offset + " unpacks to more than 32 MiB; read it with `chronik consume`");
+            throw new Failure("the batch at offset " + offset
+                    + " decompresses to more than 32 MiB; read it with `chronik consume`");
         return page.records.stream().findFirst();
     }
 }

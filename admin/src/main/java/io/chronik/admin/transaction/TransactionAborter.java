@@ -27,15 +27,15 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
             int count =
                     AdminResults.resultFor(place.topic(), topics).partitions().size();
             if (place.partition() >= count) {
-                throw new Failure(
-                        "topic " + place.topic() + " has no partition " + place.partition() + "; it has " + count);
+                throw new Failure("topic " + place.topic() + " has no partition " + place.partition()
+                        + "; its partition count is " + count);
             }
         }
     }
 
     public Future<?> byId(String id, TransactionStatus state) {
         if (state != TransactionStatus.Ongoing) {
-            return refused("it has no open transaction to abort: its state is " + state);
+            return refused("no open transaction to abort; its state is " + state);
         }
         if (dryRun) {
             return CompletableFuture.completedFuture(null);
@@ -53,13 +53,13 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
                 .filter(write -> write.startOffset() == place.startOffset())
                 .findFirst();
         if (found.isEmpty()) {
-            return refused("no open transaction begins there");
+            return refused("no open transaction starts at this offset");
         }
         PartitionTransaction write = found.get();
         Optional<String> owner =
                 CoordinatedTransactions.of(admin, write.writer().producerId()).owner(write.writer());
         if (owner.isPresent()) {
-            return refused("it does not hang: abort it by its transactional id, " + owner.get());
+            return refused("the transaction is not hanging; abort it by its transactional ID, " + owner.get());
         }
         return dryRun
                 ? CompletableFuture.completedFuture(null)

@@ -13,7 +13,7 @@ public record TransactionStart(String topic, int partition, long startOffset) {
     public static TransactionStart parse(String text) {
         Matcher place = PATTERN.matcher(text);
         if (!place.matches()) {
-            throw new IllegalArgumentException("'" + text + "': write " + SYNTAX + ", as in orders:3@1042");
+            throw new IllegalArgumentException("'" + text + "': expected " + SYNTAX + ", for example orders:3@1042");
         }
         return new TransactionStart(place.group(1), Integer.parseInt(place.group(2)), Long.parseLong(place.group(3)));
     }

@@ -30,7 +30,8 @@ class StopCheckTest {
     void aNodeMayStopWhenNothingNeedsIt() {
         assertThat(of(3, 3).reasonsNotToStop(1)).isEmpty();
         assertThat(of(3, 2).reasonsNotToStop(3)).isEmpty();
-        assertThat(of(3, 2).reasonsNotToStop(1)).containsExactly("partition t-0 would refuse acks=all");
+        assertThat(of(3, 2).reasonsNotToStop(1))
+                .containsExactly("partition t-0 would have too few in-sync replicas (ISR) for acks=all");
         assertThat(of(2, 1).reasonsNotToStop(1))
                 .containsExactly("the metadata quorum would lose its majority", "partition t-0 would have no leader");
     }

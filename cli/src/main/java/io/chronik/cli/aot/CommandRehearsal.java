@@ -45,6 +45,6 @@ final class CommandRehearsal {
         for (String line; (line = said.readLine()) != null; ) {
             if (line.startsWith(NodeRehearsal.SERVING)) return line.substring(NodeRehearsal.SERVING.length());
         }
-        throw new IOException("the node did not start");
+        throw new IOException("the node for the AOT training run did not start");
     }
 }

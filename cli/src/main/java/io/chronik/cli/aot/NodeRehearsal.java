@@ -100,10 +100,12 @@ final class NodeRehearsal {
     /// The files were copied while they changed, so a node may refuse them.
     private static void recover(Path killed) {
         try {
-            Node.start(configAlone(killed), failure -> System.err.println("the recovered node: " + failure))
+            Node.start(
+                            configAlone(killed),
+                            failure -> System.err.println("AOT training: the recovered node failed: " + failure))
                     .close();
         } catch (RuntimeException e) {
-            System.err.println("a recovery could not be rehearsed: " + e);
+            System.err.println("AOT training: crash recovery failed: " + e);
         }
     }
 
@@ -130,12 +132,13 @@ final class NodeRehearsal {
                     .orTimeout(FORMING_SECONDS, TimeUnit.SECONDS)
                     .join();
         } catch (IOException | RuntimeException e) {
-            System.err.println("the cluster could not be rehearsed: " + e);
+            System.err.println("AOT training: the cluster run failed: " + e);
         } finally {
             CompletableFuture.allOf(
                             nodes.stream().map(node -> inThread(node::close)).toArray(CompletableFuture[]::new))
                     .handle((_, failure) -> {
-                        if (failure != null) System.err.println("the cluster did not end well: " + failure);
+                        if (failure != null)
+                            System.err.println("AOT training: the cluster did not shut down cleanly: " + failure);
                         return failure;
                     })
                     .join();
@@ -152,7 +155,7 @@ final class NodeRehearsal {
                 id,
                 founders,
                 null));
-        return Node.start(config, failure -> System.err.println("node " + id + ": " + failure));
+        return Node.start(config, failure -> System.err.println("AOT training: node " + id + " failed: " + failure));
     }
 
     private static NodeConfig config(StartFlags flags) {
@@ -186,7 +189,7 @@ final class NodeRehearsal {
                 Files.delete(file);
             }
         } catch (IOException | UncheckedIOException e) {
-            System.err.println("left behind: " + e);
+            System.err.println("AOT training: cannot delete the temporary directory: " + e);
         }
     }
 }

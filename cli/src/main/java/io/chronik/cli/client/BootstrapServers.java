@@ -29,18 +29,18 @@ record BootstrapServers(String origin, String text) {
             int port = Utils.getPort(part);
             if (port < 1 || port > 65_535)
                 throw new IllegalArgumentException(
-                        origin + " " + text + ": the port " + port + " is not between 1 and 65535");
+                        origin + " " + text + ": port " + port + " is not between 1 and 65535");
             addresses.add(part);
         }
         if (addresses.isEmpty())
-            throw new IllegalArgumentException(origin + " names no node; write HOST:PORT, as in localhost:9092");
+            throw new IllegalArgumentException(origin + " is empty; use HOST:PORT, for example localhost:9092");
         return addresses;
     }
 
     private static String problem(String part) {
-        if (part.matches(".*\\s.*")) return "write a comma between nodes: " + part.replaceAll("\\s+", ",");
-        if (part.matches("[\\w.-]+")) return part + " has no port; write " + part + ":9092";
-        return part + " is not HOST:PORT, as in localhost:9092";
+        if (part.matches(".*\\s.*")) return "separate the addresses with commas: " + part.replaceAll("\\s+", ",");
+        if (part.matches("[\\w.-]+")) return part + " has no port; use " + part + ":9092";
+        return part + " is not HOST:PORT, for example localhost:9092";
     }
 
     /// Kafka's clients try a refused connection again until their timeout; a person wants to know at once. `mismatch`
@@ -62,7 +62,8 @@ record BootstrapServers(String origin, String text) {
         if (!mismatches.isEmpty()) throw new Failure(mismatches.getFirst());
         throw new Failure(
                 "cannot connect to " + String.join("; ", reasons)
-                        + "; start a node with `chronik start`, or name one with -b HOST:PORT or CHRONIK_BOOTSTRAP",
+                        + "; start a node with `chronik start`, or set the bootstrap server with -b HOST:PORT or"
+                        + " CHRONIK_BOOTSTRAP",
                 last);
     }
 

@@ -107,7 +107,7 @@ final class ClientProperties {
             ConfigDef.ConfigKey key = known.configKeys().get(name);
             if (key != null) return valueProblem(key, value);
         }
-        return meant(name).map(meant -> name + " is no property of a client; write " + meant);
+        return meant(name).map(meant -> name + " is not a Kafka client property; use " + meant);
     }
 
     private static Optional<String> valueProblem(ConfigDef.ConfigKey key, String value) {

@@ -21,31 +21,37 @@ public abstract class CommandGroup implements Runnable {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    private final List<Object> verbs;
+    private final List<Object> subcommands;
 
-    protected CommandGroup(Object... verbs) {
-        this.verbs = List.of(verbs);
+    protected CommandGroup(Object... subcommands) {
+        this.subcommands = List.of(subcommands);
     }
 
     /// The model of any command, for the arguments that follow its name. A model costs start-up time, so of a noun's
     /// verbs only the one that is named gets one, and all when none is.
     public static CommandLine model(Object command, List<String> following) {
         CommandLine line = new CommandLine(command);
-        if (!(command instanceof CommandGroup noun)) return line;
+        if (!(command instanceof CommandGroup group)) return line;
         String word = following.isEmpty() ? "" : following.getFirst();
-        noun.verbs.stream()
-                .filter(verb ->
-                        verb.getClass().getAnnotation(Command.class).name().equals(word))
+        group.subcommands.stream()
+                .filter(subcommand -> isNamed(subcommand, word))
                 .findFirst()
                 .ifPresentOrElse(
-                        verb -> line.addSubcommand(model(verb, following.subList(1, following.size()))),
-                        () -> noun.verbs.forEach(verb -> line.addSubcommand(model(verb, List.of()))));
+                        subcommand -> line.addSubcommand(model(subcommand, following.subList(1, following.size()))),
+                        () -> group.subcommands.forEach(
+                                subcommand -> line.addSubcommand(model(subcommand, List.of()))));
         return line;
+    }
+
+    private static boolean isNamed(Object command, String word) {
+        Command annotation = command.getClass().getAnnotation(Command.class);
+        return annotation.name().equals(word) || List.of(annotation.aliases()).contains(word);
     }
 
     @Override
     public final void run() {
-        throw new ParameterException(spec.commandLine(), "say what to do: " + String.join(", ", commands(spec)));
+        throw new ParameterException(
+                spec.commandLine(), "missing command; choose one of: " + String.join(", ", commands(spec)));
     }
 
     /// The names of its commands, without aliases.

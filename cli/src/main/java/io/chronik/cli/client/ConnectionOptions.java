@@ -34,19 +34,19 @@ public final class ConnectionOptions {
     @Option(
             names = {"-b", "--bootstrap", "--bootstrap-server", "--brokers"},
             paramLabel = "HOST:PORT[,...]",
-            description = "Nodes to connect to first (default: $CHRONIK_BOOTSTRAP, or " + DEFAULT_BOOTSTRAP + ").")
+            description = "Bootstrap servers (default: $CHRONIK_BOOTSTRAP, or " + DEFAULT_BOOTSTRAP + ").")
     private @Nullable String bootstrap;
 
     @Option(
             names = {"-X", "--client-property"},
             paramLabel = "KEY=VALUE",
-            description = "A property for the Kafka client, e.g. -X security.protocol=SSL; can be repeated.")
+            description = "A Kafka client property, such as security.protocol=SSL. Can be repeated.")
     private Map<String, String> properties = new LinkedHashMap<>();
 
     @Option(
             names = {"--command-config"},
             paramLabel = "FILE",
-            description = "Properties for the Kafka client, such as those of TLS and SASL (default:"
+            description = "A file of Kafka client properties, such as those for TLS and SASL authentication (default:"
                     + " $CHRONIK_COMMAND_CONFIG).")
     private @Nullable Path propertiesFile;
 
@@ -54,7 +54,7 @@ public final class ConnectionOptions {
             names = {"--timeout"},
             paramLabel = "SECONDS",
             defaultValue = "15",
-            description = "How long to wait for an answer (default: ${DEFAULT-VALUE}).")
+            description = "Request timeout in seconds (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds = 15;
 
     /// The file that counts when nobody names one, if it is there.

@@ -35,7 +35,8 @@ public final class Converters {
     public static final class ToDuration extends Parsing<Duration> {
         public ToDuration() {
             super(text -> DurationText.parse(text)
-                    .orElseThrow(() -> new IllegalArgumentException("'" + text + "': write 90s, 5m, 1h or 7d")));
+                    .orElseThrow(() ->
+                            new IllegalArgumentException("'" + text + "' is not a duration; use 90s, 5m, 1h or 7d")));
         }
     }
 

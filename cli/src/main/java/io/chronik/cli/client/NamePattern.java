@@ -13,7 +13,7 @@ public final class NamePattern {
         try {
             return Pattern.compile(expression);
         } catch (PatternSyntaxException e) {
-            throw new Failure("not a regular expression: " + e.getPattern() + ": " + e.getDescription(), e);
+            throw new Failure("invalid regular expression " + e.getPattern() + ": " + e.getDescription(), e);
         }
     }
 }

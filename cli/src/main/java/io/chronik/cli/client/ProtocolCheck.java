@@ -48,13 +48,12 @@ final class ProtocolCheck {
     }
 
     static String tlsOnly(String address) {
-        return address
-                + " takes TLS only; name the file with the properties for it (security.protocol=SSL or SASL_SSL):"
-                + " --command-config FILE or CHRONIK_COMMAND_CONFIG";
+        return address + " requires TLS; set security.protocol=SSL or SASL_SSL in a client properties file, and pass it"
+                + " with --command-config FILE or CHRONIK_COMMAND_CONFIG";
     }
 
     static String noTls(String address) {
-        return "there is no TLS at " + address + "; security.protocol must be PLAINTEXT or SASL_PLAINTEXT there";
+        return address + " does not use TLS; set security.protocol to PLAINTEXT or SASL_PLAINTEXT";
     }
 
     /// What is wrong, in one line. `connected` is a new connection to `host`, which this uses up.

@@ -26,7 +26,8 @@ final class RawRequest {
         socket.getOutputStream().write(frame.putInt(body.remaining()).put(body).array());
         DataInputStream in = new DataInputStream(socket.getInputStream());
         int length = in.readInt();
-        if (length < 0 || length > MAX_RESPONSE_BYTES) throw new IOException("a response of " + length + " bytes");
+        if (length < 0 || length > MAX_RESPONSE_BYTES)
+            throw new IOException("invalid response size of " + length + " bytes");
         return ByteBuffer.wrap(in.readNBytes(length));
     }
 

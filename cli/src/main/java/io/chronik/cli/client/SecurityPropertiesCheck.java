@@ -46,12 +46,15 @@ final class SecurityPropertiesCheck {
         boolean encrypts = values.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
                 || values.containsKey(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG);
         if (values.containsKey(SaslConfigs.SASL_JAAS_CONFIG)) {
-            add(SaslConfigs.SASL_JAAS_CONFIG, "only counts with " + PROTOCOL + "=SASL_SSL; add that");
+            add(SaslConfigs.SASL_JAAS_CONFIG, "has no effect without " + PROTOCOL + "=SASL_SSL; add that property");
         } else if (encrypts) {
             String name = values.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
                     ? SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG
                     : SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG;
-            add(name, "only counts with " + PROTOCOL + "=SSL, or SASL_SSL for a login with a password; add one");
+            add(
+                    name,
+                    "has no effect without " + PROTOCOL
+                            + "=SSL, or SASL_SSL for password authentication; add one of them");
         }
     }
 
@@ -61,7 +64,7 @@ final class SecurityPropertiesCheck {
         if (!values.containsKey(SaslConfigs.SASL_MECHANISM) && !login.contains("Krb5")) {
             add(
                     SaslConfigs.SASL_JAAS_CONFIG,
-                    "needs " + SaslConfigs.SASL_MECHANISM + ", as in SCRAM-SHA-512; add that");
+                    "requires " + SaslConfigs.SASL_MECHANISM + ", for example SCRAM-SHA-512; add that property");
         }
         try {
             var _ = JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(login)));
@@ -70,9 +73,8 @@ final class SecurityPropertiesCheck {
             String cause = String.valueOf(e.getMessage()).replaceAll("'.*'", "a word");
             add(
                     SaslConfigs.SASL_JAAS_CONFIG,
-                    cause + "; write it as in"
-                            + " org.apache.kafka.common.security.scram.ScramLoginModule required username=\"ann\""
-                            + " password=\"...\";");
+                    cause + "; the expected format is org.apache.kafka.common.security.scram.ScramLoginModule"
+                            + " required username=\"ann\" password=\"...\";");
         }
     }
 
@@ -85,7 +87,7 @@ final class SecurityPropertiesCheck {
             if (isPem && !values.getOrDefault(type, "JKS").equalsIgnoreCase("PEM")) {
                 add(name, file + " is in PEM format; add " + type + "=PEM");
             } else if (!isPem && values.getOrDefault(type, "").equalsIgnoreCase("PEM")) {
-                add(name, file + " is not in PEM format, as " + type + " says");
+                add(name, file + " is not in PEM format, but " + type + " is PEM");
             }
         } catch (IOException e) {
             add(name, String.valueOf(e.getMessage()));

@@ -42,8 +42,8 @@ public final class TimeoutDiagnosis {
             return String.valueOf(gone.getMessage());
         }
         String bootstrap = String.valueOf(properties.get("bootstrap.servers"));
-        String slow = "no answer from " + bootstrap + " within " + connection.timeoutMs() / 1_000
-                + " s; wait longer with --timeout";
+        String slow = "timeout: no response from " + bootstrap + " within " + connection.timeoutMs() / 1_000
+                + " s; increase --timeout to wait longer";
         // Who they are is asked without TLS and without a name.
         return switch (String.valueOf(properties.getOrDefault("security.protocol", "PLAINTEXT"))) {
             case "PLAINTEXT" -> unreachable(bootstrap).orElse(slow);
@@ -93,8 +93,9 @@ public final class TimeoutDiagnosis {
                     return Optional.of(ProtocolCheck.tlsOnly(address.getHostString() + ":" + address.getPort()));
             }
         }
-        return Optional.of(bootstrap + " accepts connections and does not answer; is it a Kafka listener, and does it"
-                + " want a login? For one, name the file with its properties: --command-config FILE");
+        return Optional.of(
+                bootstrap + " accepts connections but does not respond; check that it is a Kafka listener, and if it"
+                        + " requires authentication, pass the client properties with --command-config FILE");
     }
 
     private static List<Node> nodes(InetSocketAddress address) throws IOException {
@@ -114,8 +115,8 @@ public final class TimeoutDiagnosis {
             socket.connect(new InetSocketAddress(node.host(), node.port()), PATIENCE_MS);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("no answer from node " + node.id() + " at " + address + " (" + e.getMessage()
-                    + "); the cluster tells clients this address: see its advertised.listeners");
+            return Optional.of("cannot connect to node " + node.id() + " at " + address + " (" + e.getMessage()
+                    + "); the cluster advertises this address to clients, so check the node's advertised.listeners");
         }
     }
 }

@@ -60,7 +60,7 @@ public final class TlsProbe {
             context.init(null, new TrustManager[] {witness}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java has no TLS", e);
+            throw new IOException("this JVM does not support TLS", e);
         }
     }
 

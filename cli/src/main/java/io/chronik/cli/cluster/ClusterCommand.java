@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik cluster`.
 @Command(
         name = "cluster",
-        description = "Look at the cluster as a whole.",
+        description = "Show the cluster's status and health.",
         footer = {
             "",
             "Examples:",

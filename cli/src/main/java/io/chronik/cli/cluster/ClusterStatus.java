@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 /// `chronik cluster status`.
 @Command(
         name = "status",
-        description = "Show the nodes, the metadata quorum, and how the partitions are.",
+        description = "Show the nodes, the metadata quorum, and offline or under-replicated partitions.",
         footer = {"", "Examples:", "  chronik cluster status", "  chronik cluster status -b node1:9092 -o json"})
 final class ClusterStatus extends ClientCommand {
     /// How many partitions a line of text names; JSON has all of them.

@@ -13,9 +13,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "health",
         description = {
-            "Check that the cluster answers, has a controller, and every partition has a leader and enough replicas in"
-                    + " sync for acks=all.",
-            "Exit code 0 when it does, also with warnings (degraded), unless --strict is given; 1 otherwise."
+            "Check the cluster's health.",
+            "A healthy cluster responds and has a controller, and every partition has a leader and enough"
+                    + " in-sync replicas (ISR) for acks=all.",
+            "Exits with 0 if the cluster is healthy or degraded (it has warnings), and with 1 if it is unhealthy."
         },
         footer = {
             "",
@@ -23,14 +24,13 @@ import picocli.CommandLine.Option;
             "  chronik health",
             "  chronik cluster health -o json",
             "  chronik cluster health --strict && echo restart the next node",
-            "  chronik health -b 10.0.0.5:9092 --timeout 2 || echo not well",
+            "  chronik health -b 10.0.0.5:9092 --timeout 2 || echo unhealthy",
         })
 public final class HealthCommand extends ClientCommand {
     @Option(
             names = "--strict",
-            description =
-                    "Exit code 1 for warnings, too: a node is fenced, a replica is not in sync, or a memory limit is"
-                            + " nearly reached.")
+            description = "Also exit with 1 if the cluster is degraded: a node is fenced, a partition is"
+                    + " under-replicated, or a memory limit is nearly reached.")
     private boolean strict;
 
     @Override

@@ -23,17 +23,20 @@ import picocli.CommandLine.Spec;
 /// `chronik completion`.
 @Command(
         name = "completion",
-        description = "Print the script that completes commands, options and names of topics and groups.",
+        description = {
+            "Print a shell completion script.",
+            "It completes commands, options, and the names of topics and groups."
+        },
         subcommands = NamesCommand.class,
         synopsisSubcommandLabel = "",
         footer = {
             "",
             "Examples:",
-            "  source <(chronik completion bash)        in this shell; for every one, add the line to ~/.bashrc",
-            "  source <(chronik completion zsh)         the same, in ~/.zshrc behind compinit",
+            "  source <(chronik completion bash)        add this line to ~/.bashrc to make it permanent",
+            "  source <(chronik completion zsh)         add this line to ~/.zshrc, after compinit",
             "  chronik completion fish > ~/.config/fish/completions/chronik.fish",
             "",
-            "An unpacked distribution has the scripts in share/.",
+            "The distribution also includes the scripts in share/.",
         })
 public final class CompletionCommand implements Callable<Integer> {
     @Spec
@@ -44,14 +47,14 @@ public final class CompletionCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "bash|zsh|fish", arity = "0..1", description = "The shell.")
+    @Parameters(paramLabel = "bash|zsh|fish", arity = "0..1", description = "The shell to print the script for.")
     private @Nullable Shell shell;
 
     @Option(
             names = "--share",
             paramLabel = "DIR",
             hidden = true,
-            description = "Write all scripts to where shells look for them below this directory.")
+            description = "Write the scripts of all shells to their standard locations under this directory.")
     private @Nullable Path share;
 
     private final Supplier<CommandLine> commands;
@@ -64,7 +67,7 @@ public final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (shell == null && share == null) {
-            throw new ParameterException(spec.commandLine(), "say which shell: bash, zsh or fish");
+            throw new ParameterException(spec.commandLine(), "missing shell; choose bash, zsh or fish");
         }
         Map<String, List<String>> words = CompletionWords.of(commands.get());
         if (share != null) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "names",
         hidden = true,
-        description = "Print the names that the cluster has.",
+        description = "Print names from the cluster, for the completion scripts.",
         footer = {"", "Examples:", "  chronik completion names topics"})
 final class NamesCommand implements Callable<Integer> {
     private static final long PATIENCE_MS = 1_500;
@@ -50,7 +50,7 @@ final class NamesCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "topics|groups|nodes|transactions", description = "What to name.")
+    @Parameters(paramLabel = "topics|groups|nodes|transactions", description = "The kind of names to print.")
     private Kind kind = Kind.topics;
 
     @Override

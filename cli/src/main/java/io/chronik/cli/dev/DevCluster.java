@@ -24,8 +24,11 @@ import picocli.CommandLine.Spec;
 /// `chronik dev cluster`: starts the nodes in the background and returns when they serve.
 @Command(
         name = "cluster",
-        description = "Start a cluster of N nodes in the background, each a process of its own, and wait until it"
-                + " serves. Again in the same directory: starts what is stopped, and more nodes join.",
+        description = {
+            "Start a local cluster of N nodes in the background and wait until it is ready.",
+            "Each node is a separate process. Run it again with the same directory to restart stopped nodes or"
+                    + " to add more."
+        },
         footer = {
             "",
             "Examples:",
@@ -56,38 +59,40 @@ final class DevCluster implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "N", arity = "0..1", defaultValue = "3", description = "How many nodes (default: 3).")
+    @Parameters(paramLabel = "N", arity = "0..1", defaultValue = "3", description = "The number of nodes (default: 3).")
     private int count;
 
     @Option(
             names = {"-d", "--dir"},
             paramLabel = "DIR",
             defaultValue = "chronik-dev",
-            description = "Where the nodes' data, logs and cluster.json are (default: ./${DEFAULT-VALUE}).")
+            description = "The directory for the nodes' data, their logs and cluster.json (default:"
+                    + " ./${DEFAULT-VALUE}).")
     private Path directory = Path.of("chronik-dev");
 
     @Option(
             names = "--any-port",
-            description = "Take any free ports, instead of 9092, 9192, ... for clients; kept for later starts.")
+            description = "Use any free ports instead of 9092, 9192 and so on. Later starts reuse them.")
     private boolean anyPort;
 
     @Option(
             names = {"-s", "--set"},
             paramLabel = "KEY=VALUE",
-            description = "A setting by Kafka's name for all nodes; can be repeated.")
+            description = "A broker setting for all nodes, by its Kafka name. Can be repeated.")
     private List<String> sets = new ArrayList<>();
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "60",
-            description = "How long the nodes may take to serve (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for the nodes to become ready (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
     @Override
     public Integer call() {
         if (count < 1 || count > MOST) {
-            throw new ParameterException(spec.commandLine(), count + " nodes? say a number from 1 to " + MOST);
+            throw new ParameterException(
+                    spec.commandLine(), "cannot start " + count + " nodes; use a number from 1 to " + MOST);
         }
         DataDirectoryValidator.problem(directory.toString(), System.getenv()).ifPresent(problem -> {
             throw new ParameterException(spec.commandLine(), "--dir " + directory + ": " + problem);
@@ -97,8 +102,8 @@ final class DevCluster implements Callable<Integer> {
         if (before.nodes().size() > count) {
             throw new Failure(
                     "the cluster in " + directory + " has " + before.nodes().size()
-                            + " nodes; start all of them, or take one out with `chronik node remove`, or use another"
-                            + " --dir");
+                            + " nodes; start all of them, decommission one with `chronik node remove`, or use"
+                            + " another --dir");
         }
         DevClusterFile planned = new DevClusterFile(before.founders(), nodes(home, before.nodes()));
         DevClusterFile started = start(home, planned);
@@ -151,7 +156,7 @@ final class DevCluster implements Callable<Integer> {
         try {
             Files.createDirectories(home);
         } catch (IOException e) {
-            throw new Failure("cannot make " + home + ": " + e.getMessage(), e);
+            throw new Failure("cannot create " + home + ": " + e.getMessage(), e);
         }
         DevNodeLauncher launch = new DevNodeLauncher(System.getenv(), sets);
         List<DevNode> nodes = new ArrayList<>();
@@ -195,12 +200,12 @@ final class DevCluster implements Callable<Integer> {
     private static void awaitReady(Starting starting, long deadlineNs) {
         while (!said(starting)) {
             if (!starting.process.isAlive()) {
-                throw new Failure("node " + starting.node.id() + " ended; its log " + starting.node.log()
-                        + " ends with: " + lastLine(starting.node.log()));
+                throw new Failure("node " + starting.node.id() + " exited during startup; the last line of "
+                        + starting.node.log() + " is: " + lastLine(starting.node.log()));
             }
             if (System.nanoTime() > deadlineNs) {
-                throw new Failure("node " + starting.node.id() + " does not serve yet; see " + starting.node.log()
-                        + ", or end all with `chronik dev stop`");
+                throw new Failure("timeout waiting for node " + starting.node.id() + " to become ready; see "
+                        + starting.node.log() + ", or stop all nodes with `chronik dev stop`");
             }
             pause();
         }
@@ -220,7 +225,7 @@ final class DevCluster implements Callable<Integer> {
     private static String lastLine(Path log) {
         try {
             List<String> lines = Files.readAllLines(log);
-            return lines.isEmpty() ? "nothing" : lines.getLast();
+            return lines.isEmpty() ? "(empty)" : lines.getLast();
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
         }

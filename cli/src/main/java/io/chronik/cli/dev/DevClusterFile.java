@@ -31,7 +31,7 @@ record DevClusterFile(int founders, List<DevNode> nodes) {
         } catch (Failure | IllegalArgumentException e) {
             throw new Failure(
                     "cannot read " + file + ": " + e.getMessage()
-                            + "; `chronik dev cluster` wrote it: restore it, or use another --dir",
+                            + "; restore the file that `chronik dev cluster` wrote, or use another --dir",
                     e);
         }
     }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik dev`.
 @Command(
         name = "dev",
-        description = "Run a cluster of several nodes on this machine, to try things out.",
+        description = "Run a multi-node cluster on this machine for development.",
         footer = {"", "Examples:", "  chronik dev cluster 3", "  chronik dev kill 2", "  chronik dev stop"})
 public final class DevCommand extends CommandGroup {
     public DevCommand() {

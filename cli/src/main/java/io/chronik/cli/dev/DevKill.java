@@ -8,10 +8,10 @@ import picocli.CommandLine.Parameters;
 /// `chronik dev kill`.
 @Command(
         name = "kill",
-        description = "Lose a node: kill -9. `chronik dev cluster` brings it back.",
+        description = {"Kill nodes with SIGKILL to simulate a crash.", "Run `chronik dev cluster` to restart them."},
         footer = {"", "Examples:", "  chronik dev kill 2"})
 final class DevKill extends DevShutdownCommand {
-    @Parameters(paramLabel = "ID", arity = "1..*", description = "The nodes.")
+    @Parameters(paramLabel = "ID", arity = "1..*", description = "Node IDs.")
     private List<Integer> ids = List.of();
 
     @Override
@@ -19,8 +19,8 @@ final class DevKill extends DevShutdownCommand {
         DevClusterFile file = file();
         for (int id : ids) {
             if (file.nodes().stream().noneMatch(node -> node.id() == id))
-                throw new Failure(
-                        "there is no node " + id + " among the " + file.nodes().size() + " of this cluster");
+                throw new Failure("node " + id + " does not exist; this cluster's node count is "
+                        + file.nodes().size());
         }
         end(file, node -> ids.contains(node.id()), true);
         return 0;

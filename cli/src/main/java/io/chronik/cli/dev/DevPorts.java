@@ -33,8 +33,8 @@ record DevPorts(int kafka, int internal, int http) {
         DevPorts ports = fixed(node);
         for (int port : ports.all()) {
             if (!isFree(port)) {
-                throw new Failure("port " + port + " for node " + node + " is taken; stop what uses it, or let the"
-                        + " nodes have any free ports with --any-port");
+                throw new Failure("port " + port + " for node " + node
+                        + " is already in use; stop the process that uses it, or pass --any-port to use free ports");
             }
         }
         return ports;
@@ -52,7 +52,7 @@ record DevPorts(int kafka, int internal, int http) {
                 return ports;
             }
         }
-        throw new Failure("there are no free ports between " + FIRST + " and " + LAST);
+        throw new Failure("cannot find three consecutive free ports between " + FIRST + " and " + LAST);
     }
 
     private List<Integer> all() {

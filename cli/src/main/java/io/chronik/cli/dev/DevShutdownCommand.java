@@ -33,7 +33,7 @@ abstract class DevShutdownCommand implements Callable<Integer> {
             names = {"-d", "--dir"},
             paramLabel = "DIR",
             defaultValue = "chronik-dev",
-            description = "The directory of the cluster (default: ./${DEFAULT-VALUE}).")
+            description = "The cluster's directory (default: ./${DEFAULT-VALUE}).")
     private Path directory = Path.of("chronik-dev");
 
     Path home() {
@@ -42,8 +42,8 @@ abstract class DevShutdownCommand implements Callable<Integer> {
 
     DevClusterFile file() {
         return DevClusterFile.read(home())
-                .orElseThrow(() -> new Failure("there is no " + directory.resolve(DevClusterFile.NAME)
-                        + "; name the directory of the cluster with --dir"));
+                .orElseThrow(() -> new Failure(directory.resolve(DevClusterFile.NAME)
+                        + " does not exist; pass the cluster's directory with --dir"));
     }
 
     /// All `chosen` ones at once; prints what has become of each.

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /// `chronik dev stop`: all nodes at once; their data stays for the next `dev cluster`.
 @Command(
         name = "stop",
-        description = "Stop the nodes that `chronik dev cluster` has started.",
+        description = "Stop the nodes that `chronik dev cluster` started.",
         footer = {
             "",
             "Examples:",
@@ -20,10 +20,10 @@ import picocli.CommandLine.Option;
             "  chronik dev stop --dir /tmp/trial --delete",
         })
 final class DevStop extends DevShutdownCommand {
-    @Option(names = "--kill", description = "Do not let them stop cleanly: kill -9.")
+    @Option(names = "--kill", description = "Kill the nodes with SIGKILL instead of shutting them down cleanly.")
     private boolean kill;
 
-    @Option(names = "--delete", description = "Delete the directory of each node afterwards, and cluster.json.")
+    @Option(names = "--delete", description = "Also delete each node's directory and cluster.json.")
     private boolean delete;
 
     @Override

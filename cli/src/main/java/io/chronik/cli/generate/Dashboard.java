@@ -21,7 +21,7 @@ final class Dashboard {
                     "Partitions without a leader",
                     "none",
                     "sum(kafka_controller_kafkacontroller_offlinepartitionscount{})"),
-            new Query("Refusing acks=all", "none", "sum(kafka_server_replicamanager_underminisrpartitioncount{})"),
+            new Query("Under min ISR", "none", "sum(kafka_server_replicamanager_underminisrpartitioncount{})"),
             new Query("Under-replicated", "none", "sum(kafka_server_replicamanager_underreplicatedpartitions{})"));
 
     private static final List<Query> CHARTS = List.of(
@@ -41,7 +41,9 @@ final class Dashboard {
                             + " (rate(chronik_wal_fsync_seconds_bucket{}[$__rate_interval])))"),
             new Query("Size of topics", "bytes", "sum by (topic) (kafka_log_log_size{})"),
             new Query(
-                    "Processors", "short", "sum by (instance) (rate(process_cpu_seconds_total{}[$__rate_interval]))"));
+                    "CPU usage in cores",
+                    "short",
+                    "sum by (instance) (rate(process_cpu_seconds_total{}[$__rate_interval]))"));
 
     // Grafana's model, as far as it is used.
     private record Model(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /// `chronik generate`. Names that people give stand in the files as JSON strings, which YAML takes for text.
 @Command(
         name = "generate",
-        description = "Print a file for Grafana, Prometheus, Docker Compose or systemd.",
+        description = "Generate a configuration file for Grafana, Prometheus, Docker Compose or systemd.",
         footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
 public final class GenerateCommand extends CommandGroup {
     public GenerateCommand() {
@@ -56,7 +56,7 @@ public final class GenerateCommand extends CommandGroup {
 
     @Command(
             name = "grafana-dashboard",
-            description = "A dashboard of health, traffic, disks and groups, to be imported.",
+            description = "Print a Grafana dashboard of health, traffic, disks and consumer groups.",
             footer = {"", "Examples:", "  chronik generate grafana-dashboard > chronik.json"})
     static final class Grafana extends Printing {
         @Override
@@ -67,14 +67,17 @@ public final class GenerateCommand extends CommandGroup {
 
     @Command(
             name = "prometheus-config",
-            description = "A prometheus.yml that scrapes nodes, with the labels that Strimzi's dashboards need.",
+            description = {
+                "Print a prometheus.yml that scrapes the nodes.",
+                "It adds the labels that Strimzi's dashboards need."
+            },
             footer = {"", "Examples:", "  chronik generate prometheus-config 10.0.0.1:8080 10.0.0.2:8080"})
     static final class Prometheus extends Printing {
         @Parameters(
                 paramLabel = "HOST:PORT",
                 arity = "0..*",
                 split = ",",
-                description = "The HTTP ports of all nodes (default: 127.0.0.1:8080).")
+                description = "The HTTP addresses of all nodes (default: 127.0.0.1:8080).")
         private List<String> targets = List.of("127.0.0.1:8080");
 
         @Override
@@ -91,21 +94,24 @@ public final class GenerateCommand extends CommandGroup {
 
     @Command(
             name = "compose",
-            description = "A compose.yaml for a cluster that this machine and other containers reach.",
+            description = {
+                "Print a compose.yaml for a cluster.",
+                "Clients can connect from this machine and from other containers."
+            },
             footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
     static final class Compose extends Printing {
         private static final int MOST = 9;
 
-        @Option(names = "--nodes", paramLabel = "N", description = "How many (default: 1).")
+        @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes (default: 1).")
         private int nodes = 1;
 
-        @Option(names = "--image", paramLabel = "NAME", description = "The image (default: chronik).")
+        @Option(names = "--image", paramLabel = "NAME", description = "The container image (default: chronik).")
         private String image = "chronik";
 
         @Override
         String text() {
-            require(nodes >= 1 && nodes <= MOST, "--nodes is a number from 1 to " + MOST);
-            require(image.matches("[\\w./:@-]+"), image + " is not the name of an image");
+            require(nodes >= 1 && nodes <= MOST, "--nodes must be between 1 and " + MOST);
+            require(image.matches("[\\w./:@-]+"), image + " is not a valid image name");
             String voters = forEach(id -> id + "@chronik-" + id + ":9093", ",");
             return "services:\n"
                     + forEach(
@@ -123,12 +129,18 @@ public final class GenerateCommand extends CommandGroup {
 
     @Command(
             name = "systemd",
-            description = "The unit of the Debian package, for a Chronik that was unpacked by hand.",
+            description = {
+                "Print a systemd unit for a manual installation.",
+                "It is the unit that the Debian package installs."
+            },
             footer = {"", "Examples:", "  chronik generate systemd > /etc/systemd/system/chronik.service"})
     static final class Systemd extends Printing {
         private static final String PACKAGED = "/usr/bin/chronik";
 
-        @Option(names = "--program", paramLabel = "FILE", description = "What it starts (default: this program).")
+        @Option(
+                names = "--program",
+                paramLabel = "FILE",
+                description = "The path of the chronik launcher (default: the one that is running).")
         private Path program = Path.of(System.getenv().getOrDefault("CHRONIK_LAUNCHER", PACKAGED));
 
         @Override
@@ -136,7 +148,8 @@ public final class GenerateCommand extends CommandGroup {
             String path = program.toAbsolutePath().toString();
             require(
                     path.matches("[^\\p{Cc}\"'\\\\]+"),
-                    "systemd starts no program with quotes, backslashes or control characters in its path");
+                    "systemd cannot start a program whose path contains quotes, backslashes or control"
+                            + " characters; move it, or pass another --program");
             return template("chronik.service").replace(PACKAGED, '"' + path.replace("%", "%%") + '"');
         }
     }

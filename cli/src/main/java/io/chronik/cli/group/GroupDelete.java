@@ -13,13 +13,14 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = "rm",
-        description = "Delete groups without members, with their committed offsets.",
+        description = {"Delete consumer groups and their committed offsets.", "The groups must have no active members."
+        },
         footer = {"", "Examples:", "  chronik group delete billing", "  chronik group delete a b --dry-run"})
 final class GroupDelete extends ClientCommand {
-    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Names of the groups.")
+    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Consumer group IDs.")
     private List<String> names = List.of();
 
-    @Option(names = "--dry-run", description = "Show which groups would be deleted, and change nothing.")
+    @Option(names = "--dry-run", description = "Show which groups would be deleted, without deleting them.")
     private boolean dryRun;
 
     @Override

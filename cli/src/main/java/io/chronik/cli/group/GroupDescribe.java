@@ -20,10 +20,13 @@ import picocli.CommandLine.Parameters;
 /// `chronik group describe`.
 @Command(
         name = "describe",
-        description = "Show groups: state, members, committed offsets, and lag in records and seconds.",
+        description = {
+            "Show the state, members, committed offsets and lag of consumer groups.",
+            "Lag is shown in records and in seconds."
+        },
         footer = {"", "Examples:", "  chronik group describe billing", "  chronik group describe billing -o json"})
 final class GroupDescribe extends ClientCommand {
-    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Names of the groups.")
+    @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Consumer group IDs.")
     private List<String> names = List.of();
 
     @Override

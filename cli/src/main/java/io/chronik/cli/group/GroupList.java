@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "List groups, all or those whose whole name matches a regular expression.",
+        description = "List consumer groups.",
         footer = {"", "Examples:", "  chronik group list", "  chronik group list 'billing.*' -o json"})
 final class GroupList extends ClientCommand {
     /// One line of the list.
@@ -30,7 +30,11 @@ final class GroupList extends ClientCommand {
         }
     }
 
-    @Parameters(paramLabel = "REGEX", arity = "0..1", defaultValue = ".*", description = "A name or expression.")
+    @Parameters(
+            paramLabel = "REGEX",
+            arity = "0..1",
+            defaultValue = ".*",
+            description = "Only list groups whose whole ID matches this regular expression.")
     private String expression = ".*";
 
     @Override

@@ -16,20 +16,20 @@ import picocli.CommandLine.Parameters;
 /// `chronik group reset`: like every command it does what it says, unless `--dry-run` is given.
 @Command(
         name = "reset",
-        aliases = "seek",
-        description = "Move the committed offsets of a group that has no members.",
+        aliases = {"seek", "reset-offsets"},
+        description = {"Reset a consumer group's committed offsets.", "The group must have no active members."},
         footer = {
             "",
             "Examples:",
             "  chronik group reset billing --to start --dry-run     show what would change",
-            "  chronik group reset billing --to @-1h                back to an hour ago, all its topics",
-            "  chronik group reset billing --to -100 -t orders      100 before the end, one topic",
-            "  chronik group reset billing --to 42 -t orders:0,3    an offset, two partitions",
-            "  chronik group reset billing --to shift:-10           ten back from where it is",
-            "  chronik group reset billing --to undo                where it was before the last reset",
+            "  chronik group reset billing --to @-1h                rewind all its topics by one hour",
+            "  chronik group reset billing --to -100 -t orders      100 records before the end of one topic",
+            "  chronik group reset billing --to 42 -t orders:0,3    offset 42 in two partitions",
+            "  chronik group reset billing --to shift:-10           ten records before the committed offset",
+            "  chronik group reset billing --to undo                undo the last reset",
         })
 final class GroupReset extends ClientCommand {
-    @Parameters(paramLabel = "GROUP", description = "The group.")
+    @Parameters(paramLabel = "GROUP", description = "The consumer group ID.")
     private String group = "";
 
     @Option(
@@ -37,23 +37,26 @@ final class GroupReset extends ClientCommand {
             required = true,
             paramLabel = StartPoint.SYNTAX + "|shift:N|undo",
             converter = Converters.ToResetTarget.class,
-            description = "Where to: -N is N before the end, @timestamp as in `chronik consume`,"
-                    + " shift:-N and shift:+N count from the committed offset."
-                    + " Always ends within what the partition has.")
+            description = "The new position. -N is N records before the end, @timestamp is a time as in `chronik"
+                    + " consume`, and shift:-N or shift:+N is relative to the committed offset. The result is"
+                    + " limited to the offsets that the partition has.")
     private ResetTarget target = new ResetTarget.Shift(0);
 
     @Option(
             names = {"-t", "--topic", "--topics"},
             paramLabel = "TOPIC[:P,P]",
             converter = Converters.ToPartitionsArgument.class,
-            description = "Only this topic, or these partitions of it; can be repeated"
-                    + " (default: all partitions with a committed offset).")
+            description = "Only reset this topic, or these partitions of it. Can be repeated (default: all partitions"
+                    + " with a committed offset).")
     private List<PartitionsArgument> arguments = List.of();
 
-    @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
+    @Option(names = "--dry-run", description = "Show the new offsets without committing them.")
     private boolean dryRun;
 
-    @Option(names = "--execute", hidden = true, description = "The default; for those used to Kafka's own tool.")
+    @Option(
+            names = "--execute",
+            hidden = true,
+            description = "Has no effect; accepted for compatibility with kafka-consumer-groups.")
     @SuppressWarnings("unused") // accepted and of no effect
     private boolean execute;
 
@@ -69,7 +72,7 @@ final class GroupReset extends ClientCommand {
                 table.row(move.topic(), move.partition(), move.from(), move.to(), move.readAgain(), move.skipped()));
         output.show(new Result(group, dryRun, moves), out -> {
             table.print(out);
-            if (dryRun) out.println("Dry run: nothing has changed.");
+            if (dryRun) out.println("Dry run: no offsets were changed.");
         });
         return 0;
     }

@@ -15,17 +15,21 @@ import picocli.CommandLine.Parameters;
 /// `chronik group timeline`.
 @Command(
         name = "timeline",
-        description = "Show who has joined and left a group, who was fenced, and why.",
+        description = {
+            "Show a consumer group's rebalance history.",
+            "It lists the members that joined, left or were fenced, and why."
+        },
         footer = {"", "Examples:", "  chronik group timeline billing", "  chronik group timeline billing -o json"})
 final class GroupTimeline extends ClientCommand {
-    @Parameters(paramLabel = "GROUP", description = "The group.")
+    @Parameters(paramLabel = "GROUP", description = "The consumer group ID.")
     private String group = "";
 
     @Override
     protected int run(Admin admin) {
         try (NodeClient wire = new NodeClient(connection.clientProperties())) {
             List<GroupHistory.Event> events = GroupHistory.of(wire, GroupReader.named(admin, group))
-                    .orElseThrow(() -> new Failure("the coordinator of group " + group + " keeps no timeline"))
+                    .orElseThrow(() -> new Failure(
+                            "the coordinator of group " + group + " does not record a timeline; only Chronik nodes do"))
                     .timeline();
             Table table = new Table("TIME", "EVENT", "CLIENT-ID", "HOST", "MEMBER-ID", "REASON");
             events.forEach(each -> table.row(

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /// `chronik node add-voter`.
 @Command(
         name = "add-voter",
-        description = "Let a node vote on metadata. It must be running.",
+        description = "Add a running node to the metadata quorum as a voter.",
         footer = {
             "",
             "Examples:",
@@ -28,20 +28,20 @@ final class AddVoter extends ClientCommand {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "ID", description = "The node.")
+    @Parameters(paramLabel = "ID", description = "The node ID.")
     private int node;
 
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
-            description = "Its internal address, when it is not the one that it has registered.")
+            description = "The node's internal address, if it differs from the one it registered.")
     private @Nullable String address;
 
     @Option(
             names = "--listener",
             paramLabel = "NAME",
             defaultValue = "CONTROLLER",
-            description = "Name of the internal listener (default: ${DEFAULT-VALUE}).")
+            description = "The name of the internal listener (default: ${DEFAULT-VALUE}).")
     private String listener = "CONTROLLER";
 
     @Override
@@ -61,7 +61,7 @@ final class AddVoter extends ClientCommand {
         }
         HostPort parsed = HostPort.parse(address)
                 .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), "--address " + address + " is not HOST:PORT, as in 10.0.0.4:9093"));
+                        spec.commandLine(), "--address " + address + " is not HOST:PORT, for example 10.0.0.4:9093"));
         return Optional.of(new RaftVoterEndpoint(listener, parsed.host(), parsed.port()));
     }
 }

@@ -14,12 +14,15 @@ import picocli.CommandLine.Parameters;
 /// `chronik node check`.
 @Command(
         name = "check",
-        description = "Say whether a node is safe to stop: exit code 0 when all would still be served, else 1.",
+        description = {
+            "Check whether a node is safe to stop, for example in a rolling restart.",
+            "Exits with 0 if all partitions and the metadata quorum would stay available, and with 1 otherwise."
+        },
         footer = {"", "Examples:", "  chronik node check 3 && systemctl restart chronik"})
 final class NodeCheck extends ClientCommand {
     private record Verdict(int node, boolean safeToStop, List<String> reasons) {}
 
-    @Parameters(paramLabel = "ID", description = "The node.")
+    @Parameters(paramLabel = "ID", description = "The node ID.")
     private int node;
 
     @Override

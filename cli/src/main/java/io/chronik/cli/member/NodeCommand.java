@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik node`.
 @Command(
         name = "node",
-        description = "See the nodes, move data away from one, take one out, and change who votes on metadata.",
+        description = "List, drain and decommission nodes (brokers), and change the metadata quorum.",
         footer = {"", "Examples:", "  chronik node list", "  chronik node drain 3", "  chronik node remove 3"})
 public final class NodeCommand extends CommandGroup {
     public NodeCommand() {

@@ -16,7 +16,10 @@ import picocli.CommandLine.Parameters;
 /// `chronik node drain`.
 @Command(
         name = "drain",
-        description = "Move all replicas and leaderships of a node to others. It gets no new ones until --cancel.",
+        description = {
+            "Drain a node by moving all its replicas and leaderships to other nodes.",
+            "It gets no new replicas until you run this command with --cancel."
+        },
         footer = {
             "",
             "Examples:",
@@ -28,13 +31,16 @@ final class NodeDrain extends ClientCommand {
     /// `moved` counts the replicas that were on the node; `staying` names topics that every other node has already.
     private record Drained(int node, String status, int replicas, List<String> staying) {}
 
-    @Parameters(paramLabel = "ID", description = "The node.")
+    @Parameters(paramLabel = "ID", description = "The node ID.")
     private int node;
 
-    @Option(names = "--cancel", description = "Let the node have replicas again. What has moved stays where it is.")
+    @Option(
+            names = "--cancel",
+            description =
+                    "Stop draining and let the node host replicas again. Replicas that have moved do not move back.")
     private boolean cancel;
 
-    @Option(names = "--dry-run", description = "Show what would move, and change nothing.")
+    @Option(names = "--dry-run", description = "Show what would move, without changing anything.")
     private boolean dryRun;
 
     @Mixin
@@ -65,16 +71,19 @@ final class NodeDrain extends ClientCommand {
 
     private int cancel(Admin admin, Node target) {
         DrainSetting.cancel(admin, target);
-        output.show(new Drained(node, "active", 0, List.of()), out -> out.println("node " + node + " takes replicas"));
+        output.show(
+                new Drained(node, "active", 0, List.of()),
+                out -> out.println("node " + node + " accepts replicas again"));
         return 0;
     }
 
     private int show(String status, MovePlan plan) {
         Drained drained = new Drained(node, status, plan.size(), plan.shrinkingTopics());
         output.show(drained, out -> {
-            out.println("node " + node + " " + status + ": " + plan.moves().size() + " replicas for other nodes");
+            out.println(
+                    "node " + node + " " + status + ": " + plan.moves().size() + " replicas reassigned to other nodes");
             if (!drained.staying.isEmpty()) {
-                out.println("these topics have a replica on every other node already, so theirs stay: "
+                out.println("these topics keep their replicas on the node, because every other node already has one: "
                         + String.join(", ", drained.staying));
             }
         });

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "Show each node: whether it serves, what it holds, and its part in the metadata quorum.",
+        description = "List the nodes with their state, replica counts and role in the metadata quorum.",
         footer = {"", "Examples:", "  chronik node list", "  chronik node list -o json"})
 final class NodeList extends ClientCommand {
     @Override

@@ -20,9 +20,12 @@ import picocli.CommandLine.Parameters;
 /// `chronik node remove`: drained, no voter, stopped, and then forgotten, in this order.
 @Command(
         name = "remove",
-        aliases = "rm",
-        description = "Take a node out of the cluster: its replicas go to others, it stops voting, and once it is"
-                + " stopped the cluster forgets it. Refused when a topic would have too few replicas for acks=all.",
+        aliases = {"rm", "decommission"},
+        description = {
+            "Decommission a node.",
+            "This drains its replicas, removes it from the metadata quorum, waits until you stop its process,"
+                    + " and unregisters it. Fails if a topic would have too few in-sync replicas (ISR) for acks=all."
+        },
         footer = {
             "",
             "Examples:",
@@ -33,10 +36,10 @@ import picocli.CommandLine.Parameters;
 final class NodeRemove extends ClientCommand {
     private record Removed(int node, String status, int moves, List<String> shrinking) {}
 
-    @Parameters(paramLabel = "ID", description = "The node.")
+    @Parameters(paramLabel = "ID", description = "The node ID.")
     private int node;
 
-    @Option(names = "--dry-run", description = "Show what would happen, and change nothing.")
+    @Option(names = "--dry-run", description = "Show what would happen, without changing anything.")
     private boolean dryRun;
 
     @Mixin
@@ -51,9 +54,9 @@ final class NodeRemove extends ClientCommand {
         Map<String, Integer> minInSync = MinIsr.of(admin, plan.shrinkingTopics());
         List<String> refused = plan.topicsBelowMinIsr(topic -> minInSync.getOrDefault(topic, 1));
         if (!refused.isEmpty()) {
-            throw new Failure(
-                    "without node " + node + " these topics would have too few replicas in sync for acks=all: "
-                            + String.join(", ", refused) + "; add a node first, or lower their min.insync.replicas");
+            throw new Failure("cannot decommission node " + node
+                    + ": these topics would have too few in-sync replicas for acks=all: " + String.join(", ", refused)
+                    + "; add a node first, or lower their min.insync.replicas");
         }
         if (dryRun) {
             return show("would be removed", plan);
@@ -64,7 +67,7 @@ final class NodeRemove extends ClientCommand {
         if (!waiting.isWanted()) {
             return show("leaving", plan);
         }
-        waiting.until("emptying node " + node, output, () -> emptying.progress(0));
+        waiting.until("draining node " + node, output, () -> emptying.progress(0));
         Voters.remove(admin, node, true);
         waiting.until("removing node " + node, output, () -> stillThere(admin));
         AdminResults.await(admin.unregisterBroker(node).all());
@@ -74,7 +77,7 @@ final class NodeRemove extends ClientCommand {
     /// A node that lives would register again.
     private @Nullable String stillThere(Admin admin) {
         boolean alive = ClusterNodes.of(admin).active().stream().anyMatch(member -> member.id() == node);
-        return alive ? "node " + node + " holds nothing any more: stop its process now" : null;
+        return alive ? "node " + node + " has no replicas left: stop its process now" : null;
     }
 
     private int show(String status, MovePlan plan) {
@@ -82,7 +85,8 @@ final class NodeRemove extends ClientCommand {
         output.show(removed, out -> {
             out.println("node " + node + " " + status);
             if (!removed.shrinking.isEmpty()) {
-                out.println("these topics have one replica less: " + String.join(", ", removed.shrinking));
+                out.println(
+                        "the replication factor of these topics drops by one: " + String.join(", ", removed.shrinking));
             }
         });
         return 0;

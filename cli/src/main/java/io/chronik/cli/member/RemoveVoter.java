@@ -8,10 +8,13 @@ import picocli.CommandLine.Parameters;
 /// `chronik node remove-voter`.
 @Command(
         name = "remove-voter",
-        description = "Let a node vote on metadata no more. It keeps its partitions and goes on following.",
+        description = {
+            "Remove a voter from the metadata quorum.",
+            "The node keeps its partitions and becomes an observer."
+        },
         footer = {"", "Examples:", "  chronik node remove-voter 3"})
 final class RemoveVoter extends ClientCommand {
-    @Parameters(paramLabel = "ID", description = "The node.")
+    @Parameters(paramLabel = "ID", description = "The node ID.")
     private int node;
 
     @Override

@@ -32,11 +32,11 @@ final class Voters {
     static void add(Admin admin, int node, Optional<RaftVoterEndpoint> address) {
         QuorumInfo quorum = AdminResults.await(admin.describeMetadataQuorum().quorumInfo());
         if (has(quorum.voters(), node)) {
-            throw new Failure("node " + node + " is a voter already");
+            throw new Failure("node " + node + " is already a voter");
         }
         Uuid directory = directory(quorum.observers(), node).orElseThrow(() -> {
             NodeDrainer.registered(ClusterNodes.of(admin), node);
-            return new Failure("node " + node + " does not follow the metadata; is it running?");
+            return new Failure("node " + node + " is not replicating the metadata log; check that it is running");
         });
         Set<RaftVoterEndpoint> endpoints = address.map(Set::of).orElseGet(() -> known(quorum, node));
         patiently(() -> admin.addRaftVoter(node, directory, endpoints).all(), DuplicateVoterException.class);
@@ -54,7 +54,8 @@ final class Voters {
             throw new Failure("node " + node + " is not a voter");
         }
         if (quorum.voters().size() == 1) {
-            throw new Failure("node " + node + " is the only voter; make another node one first");
+            throw new Failure(
+                    "node " + node + " is the only voter; add another one first with `chronik node add-voter`");
         }
         patiently(() -> admin.removeRaftVoter(node, directory.get()).all(), VoterNotFoundException.class);
     }

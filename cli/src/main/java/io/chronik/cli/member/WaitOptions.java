@@ -19,14 +19,16 @@ final class WaitOptions {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Wait until it is done and show progress (default), or with --no-wait only ask for it.")
+            description = "Wait for completion and show progress (default). With --no-wait, start the operation and"
+                    + " return.")
     private boolean wait;
 
     @Option(
             names = "--max-wait",
             paramLabel = "SECONDS",
             defaultValue = "0",
-            description = "Give up waiting after this long; what was asked for goes on (default: 0, never).")
+            description = "Stop waiting after this many seconds. The operation continues in the cluster (default: 0,"
+                    + " no limit).")
     private int maxSeconds;
 
     boolean isWanted() {
@@ -51,7 +53,7 @@ final class WaitOptions {
                 shownNs = nowNs;
             }
             if (maxSeconds > 0 && nowNs - startNs > TimeUnit.SECONDS.toNanos(maxSeconds)) {
-                throw new Failure(what + " is not done after " + maxSeconds + " s: " + progress);
+                throw new Failure("timeout: " + what + " did not finish within " + maxSeconds + " s: " + progress);
             }
             pause();
         }

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik metadata`.
 @Command(
         name = "metadata",
-        description = "Look into a node's metadata log.",
+        description = "Inspect a node's metadata log.",
         footer = {"", "Examples:", "  chronik metadata dump chronik-data | jq .command"})
 public final class MetadataCommand extends CommandGroup {
     public MetadataCommand() {

@@ -35,8 +35,10 @@ import picocli.CommandLine.Spec;
 /// torn; for a whole picture stop it, or copy the directory first.
 @Command(
         name = "dump",
-        description = "Print the snapshots and the log of the metadata, one JSON object per record. Only reads. Exit"
-                + " code 1 when something is damaged.",
+        description = {
+            "Print the metadata snapshots and log, one JSON object per record.",
+            "Changes no files. Exits with 1 if it finds corruption."
+        },
         footer = {
             "",
             "Examples:",
@@ -55,7 +57,7 @@ final class MetadataDump implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "DIR", description = "A node's data directory, or the metadata log in it.")
+    @Parameters(paramLabel = "DIR", description = "A node's data directory, or the metadata log directory inside it.")
     private Path directory = Path.of("");
 
     @Override
@@ -86,11 +88,11 @@ final class MetadataDump implements Callable<Integer> {
                                             file.getFileName().toString().matches(SEGMENT)))
                     .toList();
             if (found.isEmpty()) {
-                throw new Failure("there is no metadata log in " + log);
+                throw new Failure("no metadata log found in " + log + "; pass a node's data directory");
             }
             return found;
         } catch (NoSuchFileException e) {
-            throw new Failure("there is no directory " + directory, e);
+            throw new Failure("directory " + directory + " does not exist", e);
         } catch (NotDirectoryException e) {
             throw new Failure(directory + " is not a directory", e);
         }

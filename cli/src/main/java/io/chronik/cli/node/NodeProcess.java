@@ -108,7 +108,7 @@ public final class NodeProcess {
         try {
             if (prepared != null) prepared.run();
         } catch (RuntimeException e) {
-            out.println("The demo has ended: " + AdminResults.reason(e));
+            out.println("The demo stopped: " + AdminResults.reason(e));
             out.flush();
         }
     }

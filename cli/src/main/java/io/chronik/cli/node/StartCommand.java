@@ -35,88 +35,89 @@ public final class StartCommand implements Callable<Integer> {
     private final OptionSpec dataDir = add(OptionSpec.builder("-d", "--data-dir")
             .type(Path.class)
             .paramLabel("DIR")
-            .description("Where the data is (default: ./chronik-data)."));
+            .description("The data directory (default: ./chronik-data)."));
 
     private final OptionSpec listen = add(OptionSpec.builder("--listen")
             .type(String.class)
             .paramLabel("HOST:PORT")
-            .description("Where clients connect (default: 127.0.0.1:9092)."));
+            .description("The listener for Kafka clients (default: 127.0.0.1:9092)."));
 
     private final OptionSpec internal = add(OptionSpec.builder("--internal")
             .type(String.class)
             .paramLabel("HOST:PORT")
-            .description("Where other nodes connect (default: 127.0.0.1:9093)."));
+            .description("The internal listener for replication and the metadata quorum (default: 127.0.0.1:9093)."));
 
     private final OptionSpec http = add(OptionSpec.builder("--http")
             .type(String.class)
             .paramLabel("HOST:PORT|off")
-            .description("The console, metrics and health (default: 127.0.0.1:8080)."));
+            .description("The HTTP listener for the console, metrics and health checks (default: 127.0.0.1:8080)."));
 
     private final OptionSpec portOffset = add(OptionSpec.builder("--port-offset")
             .type(Integer.class)
             .paramLabel("N")
-            .description("Added to every port, to run several nodes on one machine."));
+            .description("Add this number to every port, to run several nodes on one machine."));
 
     private final OptionSpec nodeId = add(OptionSpec.builder("--node-id")
             .type(Integer.class)
             .paramLabel("N")
-            .description("This node's id in the cluster (default: 1)."));
+            .description("This node's ID in the cluster (default: 1)."));
 
     private final OptionSpec cluster = add(OptionSpec.builder("--cluster")
             .type(String.class)
             .paramLabel("ID@HOST:PORT,...")
-            .description("The first nodes of a cluster by their internal addresses, the same list on each of them."
-                    + " This node listens internally at its own address in the list."));
+            .description("Bootstrap a new cluster from these nodes, given by their internal addresses. Use the same"
+                    + " list on each of them. This node's internal listener binds to its own address in the list."));
 
     private final OptionSpec join = add(OptionSpec.builder("--join")
             .type(String.class)
             .paramLabel("HOST:PORT[,...]")
-            .description("Internal addresses of one or more members of a cluster that this node joins. New nodes"
-                    + " that all have the same list, and are in it, form a cluster."));
+            .description("Join an existing cluster through the internal address of one or more of its nodes. New"
+                    + " nodes that all have the same list, and are in it, bootstrap a cluster together."));
 
     private final OptionSpec standalone = add(OptionSpec.builder("--standalone")
-            .description("As for kafka-storage format: this node bootstraps the cluster of the --join list."));
+            .description("Bootstrap the cluster of the --join list on this node, as in kafka-storage format."));
 
     private final OptionSpec initialControllers = add(OptionSpec.builder("--initial-controllers")
             .type(String.class)
             .paramLabel("ID@HOST:PORT:DIR,...")
-            .description("As for kafka-storage format: these nodes bootstrap the cluster, and others join it."));
+            .description("Bootstrap the cluster on these nodes and let the others join, as in kafka-storage format."));
 
     private final OptionSpec noInitialControllers = add(OptionSpec.builder("--no-initial-controllers")
-            .description("As for kafka-storage format: this node never bootstraps a cluster."));
+            .description("Never bootstrap a cluster on this node, as in kafka-storage format."));
 
     private final OptionSpec config = add(OptionSpec.builder("-c", "--config")
             .type(Path.class)
             .paramLabel("FILE")
-            .description("A server.properties with Kafka's names."));
+            .description("A server.properties file in Kafka's format."));
 
     private final OptionSpec sets = add(OptionSpec.builder("-s", "--set")
             .type(List.class)
             .auxiliaryTypes(String.class)
             .paramLabel("KEY=VALUE")
-            .description("A setting by Kafka's name; can be repeated."));
+            .description("A broker setting, by its Kafka name. Can be repeated."));
 
     private final OptionSpec logFormat = add(OptionSpec.builder("--log-format")
             .type(LogFormat.class)
             .paramLabel("text|json")
-            .description("Format of the log on standard error (default: $CHRONIK_LOG_FORMAT, or text)."));
+            .description("The format of the log on standard error (default: $CHRONIK_LOG_FORMAT, or text)."));
 
     private final OptionSpec seed = add(OptionSpec.builder("--seed")
             .type(Path.class)
             .paramLabel("FILE")
-            .description("Topics to create unless they exist, and their first records, as lines of JSON:"
+            .description("A JSON Lines file of topics to create if they do not exist, and their initial records:"
                     + " {\"topic\":\"orders\", \"partitions\":3} and {\"topic\":\"orders\", \"value\":\"tea\"}."));
 
     private final OptionSpec demo =
-            add(OptionSpec.builder("--demo").description("Run `chronik demo` within the node."));
+            add(OptionSpec.builder("--demo").description("Run `chronik demo` inside the node."));
 
     private final OptionSpec debug =
-            add(OptionSpec.builder("--debug").description("Log at DEBUG, and print stack traces of failures."));
+            add(OptionSpec.builder("--debug").description("Log at DEBUG level, and print stack traces."));
 
     public StartCommand() {
         spec.usageMessage()
                 .description(
-                        "Start a node in the foreground. Nothing has to be set; SIGTERM or Ctrl-C stops it cleanly.")
+                        "Start a node in the foreground.",
+                        "No configuration is required. SIGTERM or Ctrl-C shuts it down cleanly.")
                 .footer(
                         "",
                         "Examples:",
@@ -128,7 +129,8 @@ public final class StartCommand implements Callable<Integer> {
                         "  chronik start --node-id 1 --cluster 1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093",
                         "  chronik start --node-id 4 --join 10.0.0.1:9093",
                         "",
-                        "Flags and --set win over KAFKA_* environment variables, those over the --config file.");
+                        "Flags and --set override KAFKA_* environment variables, which override the"
+                                + " --config file.");
     }
 
     /// What picocli takes for this command.
@@ -193,7 +195,9 @@ public final class StartCommand implements Callable<Integer> {
     NodeConfig load(Map<String, String> environment) {
         if (cluster.getValue() != null && join.getValue() != null) {
             throw new ParameterException(
-                    spec.commandLine(), "--cluster forms a cluster and --join joins one that exists: use one of them");
+                    spec.commandLine(),
+                    "use either --cluster, which bootstraps a new cluster, or --join, which joins an"
+                            + " existing one");
         }
         StartFlags flags = new StartFlags(
                 dataDir.getValue(),

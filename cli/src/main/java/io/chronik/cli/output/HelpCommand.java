@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /// `chronik help topic create` and `chronik topic help create`: what `chronik topic create --help` prints.
-@Command(name = "help", helpCommand = true, hidden = true, description = "Show the help of a command.")
+@Command(name = "help", helpCommand = true, hidden = true, description = "Show the help for a command.")
 public final class HelpCommand implements Runnable, IHelpCommandInitializable2 {
     /// What picocli hands over before it runs a help command.
     private record Place(CommandLine command, ColorScheme colors, PrintWriter out) {}

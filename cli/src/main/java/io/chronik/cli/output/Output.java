@@ -27,10 +27,10 @@ public final class Output {
             names = {"-o", "--output"},
             paramLabel = "text|json",
             defaultValue = "text",
-            description = "Format of the result (default: ${DEFAULT-VALUE}).")
+            description = "The output format (default: ${DEFAULT-VALUE}).")
     private Format format = Format.text;
 
-    @Option(names = "--debug", description = "Print stack traces of failures and the Kafka client's warnings.")
+    @Option(names = "--debug", description = "Print stack traces and the Kafka client's log.")
     @SuppressWarnings("unused") // ErrorReporter looks for it in the arguments
     private boolean debug;
 

@@ -36,12 +36,14 @@ import picocli.CommandLine.Spec;
 /// of a group, which commits what was printed.
 @Command(
         name = "consume",
-        description =
-                "Consume records of a topic and print each as a line of JSON, its value (-o text) or a format (-f).",
+        description = {
+            "Consume records from topics and print them.",
+            "Prints one JSON object per record, only the value (-o text), or a custom format (-f)."
+        },
         footer = {
             "",
             "Examples:",
-            "  chronik consume orders                       all records, then what comes",
+            "  chronik consume orders                       print all records, then wait for more",
             "  chronik consume orders --from -10 -e         the last ten of each partition, then exit",
             "  chronik consume orders --from @-1h -n 5      five records from the last hour",
             "  chronik consume orders --from @2026-11-23T10:00:00Z -p 0,2",
@@ -73,7 +75,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "The topics.")
+    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names.")
     private List<String> topics = List.of();
 
     @Option(
@@ -82,9 +84,10 @@ public final class ConsumeCommand implements Callable<Integer> {
             defaultValue = "start",
             converter = Converters.ToStartPoint.class,
             description = {
-                "Where to start (default: ${DEFAULT-VALUE}). -N: N records before the end of each partition."
-                        + " @timestamp: milliseconds since 1970, 2026-11-23, 2026-11-23T10:00:00Z or @-90m."
-                        + " With -g only start and end, for partitions without a committed offset."
+                "Where to start (default: ${DEFAULT-VALUE}). -N is N records before the end of each"
+                        + " partition. @timestamp is milliseconds since the epoch, 2026-11-23,"
+                        + " 2026-11-23T10:00:00Z or @-90m. With -g, only start and end are allowed, and they apply"
+                        + " to partitions without a committed offset."
             })
     private StartPoint from = new StartPoint.Start();
 
@@ -96,59 +99,60 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     @Option(
             names = {"-e", "--exit-at-end"},
-            description = "Exit at the ends that the partitions have when the command starts.")
+            description = "Exit after reaching the end offsets that the partitions had when the command started.")
     private boolean exitAtEnd;
 
     @Option(
             names = {"-g", "--group"},
             paramLabel = "GROUP",
-            description = "Consume as a member of this group and commit what was printed.")
+            description = "Consume as a member of this consumer group, and commit the offsets of printed records.")
     private @Nullable String group;
 
     @Option(
             names = {"--group-protocol"},
             paramLabel = "classic|consumer",
             defaultValue = "classic",
-            description = "Protocol of the group (default: ${DEFAULT-VALUE}; consumer is KIP-848).")
+            description = "The consumer group protocol (default: ${DEFAULT-VALUE}; consumer is KIP-848).")
     private String groupProtocol = "classic";
 
     @Option(
             names = {"-p", "--partitions"},
             paramLabel = "N",
             split = ",",
-            description = "Only these partitions.")
+            description = "Only consume these partitions.")
     private List<Integer> partitions = List.of();
 
     @Option(
             names = {"--filter"},
             paramLabel = "FILTER",
-            description =
-                    "Print only the records that match, as in the console: TEXT, key:TEXT, header.NAME:TEXT,"
-                            + " value.FIELD=TEXT, /REGEX/, joined by spaces or OR. With -g the other records are committed too.")
+            description = "Only print records that match this filter. The syntax is the console's: TEXT,"
+                    + " key:TEXT, header.NAME:TEXT, value.FIELD=TEXT and /REGEX/, joined by spaces or OR."
+                    + " With -g, the offsets of skipped records are committed too.")
     private String filter = "";
 
     @Option(
             names = {"--isolation"},
             paramLabel = "read_uncommitted|read_committed",
             defaultValue = "read_uncommitted",
-            description = "Whether to see records of open and aborted transactions (default: ${DEFAULT-VALUE}).")
+            description = "The isolation level. read_committed hides the records of open and aborted transactions"
+                    + " (default: ${DEFAULT-VALUE}).")
     private Isolation isolation = Isolation.read_uncommitted;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "json|text",
             defaultValue = "json",
-            description = "A line of JSON per record, or its value and a line end (default: ${DEFAULT-VALUE}).")
+            description = "Print one JSON object per record, or only its value (default: ${DEFAULT-VALUE}).")
     private Format format = Format.json;
 
     @Option(
             names = {"-f", "--format"},
             paramLabel = "FORMAT",
-            description = "Print in kcat's format: %%t topic, %%p partition, %%o offset, %%T timestamp, %%k key,"
-                    + " %%s value, %%S and %%K their sizes, %%h headers; \\n is a line end.")
+            description = "Print each record with a kcat format string: %%t topic, %%p partition, %%o offset, %%T"
+                    + " timestamp, %%k key, %%s value, %%K key size, %%S value size, %%h headers, \\n newline.")
     private @Nullable String template;
 
-    @Option(names = "--debug", description = "Print stack traces of failures and the Kafka client's warnings.")
+    @Option(names = "--debug", description = "Print stack traces and the Kafka client's log.")
     @SuppressWarnings("unused") // ErrorReporter looks for it in the arguments
     private boolean debug;
 
@@ -196,10 +200,11 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     private void checkOptions() {
         if (group != null && !partitions.isEmpty()) {
-            throw usage("-g and -p do not go together: the group assigns the partitions");
+            throw usage("-g and -p cannot be combined, because the consumer group assigns the partitions");
         }
         if (group != null && !(from instanceof StartPoint.Start || from instanceof StartPoint.End)) {
-            throw usage("with -g, --from is start or end; move the group with `chronik group reset`");
+            throw usage("with -g, --from must be start or end; use `chronik group reset` to move the group to"
+                    + " another position");
         }
         if (count < 0) {
             throw usage("-n must not be negative");
@@ -247,7 +252,8 @@ public final class ConsumeCommand implements Callable<Integer> {
                 }
             }
             partitions.stream().filter(p -> p < 0 || p >= existing).findFirst().ifPresent(missing -> {
-                throw new Failure("topic " + topic + " has no partition " + missing + "; it has " + existing);
+                throw new Failure(
+                        "topic " + topic + " has no partition " + missing + "; its partition count is " + existing);
             });
         }
         return selected;

@@ -34,15 +34,15 @@ import picocli.CommandLine.Parameters;
         description = "Produce each line of standard input as a record.",
         footer = {
             "",
-            "A byte-order mark and the line ends of Windows are not part of the records, and UTF-16 becomes UTF-8;",
-            "--raw takes every byte as it is. With -K, empty lines are skipped.",
+            "Byte-order marks and Windows line endings are removed, and UTF-16 is converted to UTF-8.",
+            "Use --raw to keep every byte. With -K, empty lines are skipped.",
             "",
             "Examples:",
             "  echo hello | chronik produce greetings",
             "  printf 'k1:v1\\nk2:v2\\n' | chronik produce greetings -K :",
             "  chronik produce logs -H host=web1 -z zstd -q < access.log",
             "",
-            "Exit code 1 when any record was not acknowledged.",
+            "Exits with 1 if any record was not acknowledged.",
         })
 public final class ProduceCommand implements Callable<Integer> {
     /// The compressions of Kafka; their names are what people type.
@@ -66,63 +66,65 @@ public final class ProduceCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "TOPIC", description = "The topic.")
+    @Parameters(paramLabel = "TOPIC", description = "The topic name.")
     private String topic = "";
 
     @Option(
             names = {"-K", "--key-delimiter"},
             paramLabel = "DELIMITER",
-            description = "Each line is KEY DELIMITER VALUE. \\t means a tab.")
+            description = "Split each line into key and value at this delimiter. \\t means a tab.")
     private String keyDelimiter = "";
 
     @Option(
             names = {"-k", "--key"},
             paramLabel = "KEY",
-            description = "The key of every record.")
+            description = "Use this key for every record.")
     private @Nullable String key;
 
     @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
-            description = "A header of every record; can be repeated, also with the same name.")
+            description = "Add this header to every record. Can be repeated, also with the same name.")
     private List<String> headers = List.of();
 
     @Option(
             names = {"-p", "--partition"},
-            description = "Send everything to this partition (default: by key).")
+            paramLabel = "N",
+            description = "Send all records to this partition (default: chosen by key).")
     private @Nullable Integer partition;
 
     @Option(
             names = {"--acks", "-a"},
             paramLabel = "all|1|0",
             defaultValue = "all",
-            description = "Who has it on disk before it counts (default: ${DEFAULT-VALUE}).")
+            description = "The acknowledgments to wait for: all in-sync replicas, the leader, or none (default:"
+                    + " ${DEFAULT-VALUE}).")
     private String acks = "all";
 
     @Option(
             names = {"-z", "--compression"},
             paramLabel = "none|gzip|snappy|lz4|zstd",
             defaultValue = "none",
-            description = "Compression of the batches (default: ${DEFAULT-VALUE}).")
+            description = "The compression codec (default: ${DEFAULT-VALUE}).")
     private Compression compression = Compression.none;
 
     @Option(
             names = {"-Z", "--tombstone"},
-            description = "An empty value is a null value, which deletes the key in a compacted topic.")
+            description = "Send empty values as null (tombstones), which delete the key in a compacted topic.")
     private boolean tombstone;
 
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE",
-            description = "Read the lines of this file instead of standard input.")
+            description = "Read this file instead of standard input.")
     private @Nullable Path file;
 
-    @Option(names = "--raw", description = "The input is bytes, not text: only a line feed is taken off each record.")
+    @Option(names = "--raw", description = "Treat the input as bytes: only the line feed is removed from each record.")
     private boolean raw;
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "Print one line at the end instead of one per record.")
+            description = "Print one summary line instead of one line per record.")
     private boolean quiet;
 
     @Override
@@ -144,8 +146,8 @@ public final class ProduceCommand implements Callable<Integer> {
         if (noText > 0) {
             output.err()
                     .println("chronik: line " + noText
-                            + " is not in UTF-8, and its bytes are in the record as they were;"
-                            + " save text as UTF-8, or say --raw for bytes");
+                            + " is not valid UTF-8, and its bytes were produced unchanged; save the text as UTF-8,"
+                            + " or pass --raw for binary data");
         }
         if (stopped != null) {
             throw new Failure(
@@ -218,7 +220,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
     private InputStream open() throws IOException {
         if (file == null && Terminal.isInputTyped()) {
-            output.err().println("Each line that you type is a record; Ctrl-D ends.");
+            output.err().println("Type one record per line. Press Ctrl-D to finish.");
             output.err().flush();
         }
         return file == null ? System.in : TextFile.open(file);
@@ -229,7 +231,7 @@ public final class ProduceCommand implements Callable<Integer> {
         for (String text : texts) {
             int at = text.indexOf('=');
             if (at < 1) {
-                throw new Failure("-H " + text + ": write NAME=VALUE");
+                throw new Failure("-H " + text + ": expected NAME=VALUE");
             }
             headers.add(new RecordHeader(
                     text.substring(0, at), text.substring(at + 1).getBytes(UTF_8)));

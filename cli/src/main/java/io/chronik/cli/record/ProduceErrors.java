@@ -70,7 +70,7 @@ final class ProduceErrors {
     }
 
     private static String tooLargeToSend(long sizeBytes) {
-        return "a record of " + sizeBytes + " bytes is more than this command sends; raise that with -X "
+        return "a record of " + sizeBytes + " bytes exceeds the producer's size limit; raise it with -X "
                 + MAX_REQUEST_SIZE + "=" + sizeBytes + " -X buffer.memory=" + 2 * sizeBytes;
     }
 
@@ -95,7 +95,8 @@ final class ProduceErrors {
                     .partitions()
                     .size();
             if (partition != null && partition >= count) {
-                return "topic " + record.topic() + " has no partition " + partition + "; it has " + count;
+                return "topic " + record.topic() + " has no partition " + partition + "; its partition count is "
+                        + count;
             }
         }
         return TimeoutDiagnosis.reason(connection);

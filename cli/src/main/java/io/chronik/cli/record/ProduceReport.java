@@ -67,7 +67,7 @@ final class ProduceReport {
             out.println("Produced to partition " + metadata.partition() + " at offset " + metadata.offset()
                     + " with timestamp " + metadata.timestamp());
         } else {
-            out.println("Sent to partition " + metadata.partition() + " (acks=0: nobody confirms it)");
+            out.println("Sent to partition " + metadata.partition() + " (acks=0: not acknowledged)");
         }
     }
 

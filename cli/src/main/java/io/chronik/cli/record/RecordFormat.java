@@ -71,7 +71,8 @@ final class RecordFormat {
             case 'K' -> (record, to) -> text(size(record.key()), to);
             case 'S' -> (record, to) -> text(size(record.value()), to);
             case 'h' -> RecordFormat::headers;
-            default -> throw new Failure("-f: unknown %" + letter + "; there are %t %p %o %T %k %s %K %S %h and %%");
+            default ->
+                throw new Failure("-f: unknown placeholder %" + letter + "; use %t %p %o %T %k %s %K %S %h or %%");
         };
     }
 

@@ -56,7 +56,7 @@ final class RecordReader {
         try {
             return TextInput.utf8(in);
         } catch (IOException e) {
-            throw new Failure("the input cannot be read: " + e.getMessage(), e);
+            throw new Failure("cannot read the input: " + e.getMessage(), e);
         }
     }
 
@@ -103,8 +103,9 @@ final class RecordReader {
     /// Some spreadsheets still end lines as old Macs did: all would be one record.
     private void requireLineFeeds(byte[] bytes) {
         if (syntax.lines == Lines.TEXT && indexOf(bytes, new byte[] {'\r'}) >= 0) {
-            throw new Failure("line 1 has carriage returns and no line feed behind any of them; save the text with line"
-                    + " feeds, or use --raw to make one record of it");
+            throw new Failure(
+                    "line 1 has carriage returns but no line feed; save the text with line feeds, or pass --raw"
+                            + " to produce it as one record");
         }
     }
 
@@ -138,7 +139,7 @@ final class RecordReader {
             }
             line.write(chunk, position, limit - position);
             if (line.size() > MOST_BYTES) {
-                throw new Failure("line " + lineNumber + " is longer than 128 MiB; a line feed ends a record");
+                throw new Failure("line " + lineNumber + " is longer than 128 MiB; separate records with line feeds");
             }
             position = 0;
             limit = readChunk();

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 /// `chronik security`.
 @Command(
         name = "security",
-        description = "Encrypt a cluster, and say who may do what in it.",
+        description = "Set up TLS, authentication and ACLs, and rotate certificates.",
         footer = {
             "",
             "Examples:",

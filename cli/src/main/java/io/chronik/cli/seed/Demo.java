@@ -22,7 +22,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /// A [DemoShop] at work: ten orders a second, a group that keeps up with them, and one that falls behind.
 public final class Demo {
     public static final String WHAT =
-            "demo-orders, demo-payments and demo-customers get records; the group demo-billing falls behind";
+            "producing to demo-orders, demo-payments and demo-customers; the consumer group demo-billing"
+                    + " falls behind";
 
     private static final long SALE_MS = 100;
     private static final int PAST_SALES = 3_000;

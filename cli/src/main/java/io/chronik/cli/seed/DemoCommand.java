@@ -10,17 +10,20 @@ import picocli.CommandLine.Option;
 /// `chronik demo`.
 @Command(
         name = "demo",
-        description = "Give a cluster something to look at: topics with the orders of a shop, more of them"
-                + " every second, and a group that falls behind. All their names begin with demo-.",
+        description = {
+            "Fill a cluster with demo data.",
+            "Creates topics with a shop's orders, keeps producing to them, and runs a consumer group that falls"
+                    + " behind. All names start with demo-."
+        },
         footer = {
             "",
             "Examples:",
-            "  chronik demo                   until Ctrl-C",
+            "  chronik demo                   run until Ctrl-C",
             "  chronik demo --once",
-            "  chronik start --demo           a node, and this within it"
+            "  chronik start --demo           start a node that runs the demo"
         })
 public final class DemoCommand extends ClientCommand {
-    @Option(names = "--once", description = "Only make the topics with their first records, and exit.")
+    @Option(names = "--once", description = "Create the topics with their initial records, then exit.")
     private boolean once;
 
     @Override
@@ -31,7 +34,9 @@ public final class DemoCommand extends ClientCommand {
         output.show(
                 Map.of("topics", topics),
                 out -> out.println(
-                        once ? String.join(", ", topics) + " have records." : Demo.WHAT + ". Ctrl-C ends that."));
+                        once
+                                ? "Demo data is in " + String.join(", ", topics) + "."
+                                : Demo.WHAT + ". Press Ctrl-C to stop."));
         if (once) return 0;
         Runtime.getRuntime().addShutdownHook(new Thread(demo::stop));
         demo.run();

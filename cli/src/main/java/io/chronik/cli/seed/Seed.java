@@ -81,8 +81,7 @@ public final class Seed {
     private static JsonObject abbreviated(String text) {
         List<String> names = List.of("topic", "partitions", "replicas", "configs");
         String[] parts = text.split("\\s*:\\s*", -1);
-        if (parts.length > names.size())
-            throw new Failure("write NAME:PARTITIONS:REPLICAS:CLEANUP-POLICY, or the beginning of that");
+        if (parts.length > names.size()) throw new Failure("expected NAME[:PARTITIONS[:REPLICAS[:CLEANUP-POLICY]]]");
         if (parts.length == names.size()) parts[3] = Json.line(Map.of("cleanup.policy", parts[3]));
         Map<String, Optional<String>> fields = new HashMap<>();
         for (int i = 0; i < parts.length; i++)
@@ -119,9 +118,9 @@ public final class Seed {
             records.computeIfAbsent(topic, _ -> new ArrayList<>()).add(NewRecord.of(object, 0));
         else if (TOPIC_FIELDS.containsAll(object.fields().keySet())) topics.put(topic, Topics.described(object));
         else
-            throw new Failure(
-                    "a record has a value, and a topic only topic, partitions, replicas and configs; this has "
-                            + String.join(", ", object.fields().keySet()));
+            throw new Failure("a record needs a value field, and a topic allows only topic, partitions, replicas"
+                    + " and configs; this entry has "
+                    + String.join(", ", object.fields().keySet()));
     }
 
     Collection<NewTopic> topics() {
@@ -134,7 +133,7 @@ public final class Seed {
             Set<String> existing = AdminResults.await(admin.listTopics().names());
             for (NewTopic topic : topics.values()) {
                 if (!existing.contains(topic.name()))
-                    at("seed of topic " + topic.name(), () -> {
+                    at("cannot seed topic " + topic.name(), () -> {
                         if (create(admin, topic)) fill(properties, topic.name());
                     });
             }
@@ -175,8 +174,7 @@ public final class Seed {
                     .toList()
                     .forEach(AdminResults::await);
         } catch (Failure refused) {
-            throw new Failure(
-                    refused.getMessage() + " (the topic stays as it is; delete it to have it seeded again)", refused);
+            throw new Failure(refused.getMessage() + " (the topic was kept; delete it to seed it again)", refused);
         }
     }
 }

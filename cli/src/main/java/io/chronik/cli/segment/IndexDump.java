@@ -68,8 +68,9 @@ final class IndexDump {
         output.show(result, table::print);
         if (!intact) {
             output.err()
-                    .println("chronik: " + file + ": entries do not ascend, or the last one is cut;"
-                            + " the node rebuilds the index when it starts");
+                    .println("chronik: " + file
+                            + ": the entries are out of order, or the last one is truncated; the node rebuilds the"
+                            + " index when it starts");
         }
         return intact;
     }

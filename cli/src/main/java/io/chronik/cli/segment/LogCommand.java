@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik log`.
 @Command(
         name = "log",
-        description = "Look into the files of a partition.",
+        description = "Inspect a partition's log segments and indexes.",
         footer = {"", "Examples:", "  chronik log dump chronik-data/*/00000000000000000000.log"})
 public final class LogCommand extends CommandGroup {
     public LogCommand() {

@@ -17,8 +17,10 @@ import picocli.CommandLine.Parameters;
 /// `chronik log dump`: reads files only, never changes one, and may look at a running node's.
 @Command(
         name = "dump",
-        description = "Show what is in a partition's files (.log, .index, .timeindex) and check every batch."
-                + " Exit code 1 when something is damaged.",
+        description = {
+            "Print a partition's files (.log, .index, .timeindex) and verify every batch.",
+            "Exits with 1 if it finds corruption."
+        },
         footer = {
             "",
             "Examples:",
@@ -34,12 +36,15 @@ final class LogDump implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "FILE", arity = "1..*", description = "Files of a partition's directory.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "Segment or index files from a partition's directory.")
     private List<Path> files = List.of();
 
     @Option(
             names = {"-r", "--records"},
-            description = "Show each record too.")
+            description = "Also print each record.")
     private boolean records;
 
     @Override
@@ -58,7 +63,7 @@ final class LogDump implements Callable<Integer> {
     private boolean dump(Path file) {
         try {
             if (Files.isDirectory(file)) {
-                throw new Failure(file + " is a directory; name its files, such as " + file.resolve("*.log"));
+                throw new Failure(file + " is a directory; pass the files in it, such as " + file.resolve("*.log"));
             }
             String name = file.getFileName().toString();
             if (name.endsWith(".timeindex")) {
@@ -69,7 +74,7 @@ final class LogDump implements Callable<Integer> {
             }
             return new SegmentDump(file, output, records).run();
         } catch (NoSuchFileException e) {
-            throw new Failure("there is no file " + file, e);
+            throw new Failure("file " + file + " does not exist", e);
         } catch (IOException e) {
             throw new Failure("cannot read " + file + ": " + e.getMessage(), e);
         }

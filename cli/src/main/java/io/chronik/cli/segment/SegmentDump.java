@@ -92,8 +92,8 @@ final class SegmentDump {
                     line(Map.of("type", "zeros", "position", position, "sizeBytes", sizeBytes));
                 } else {
                     output.out()
-                            .println("zero bytes from position " + position + " to the end (" + sizeBytes
-                                    + " bytes allocated ahead)");
+                            .println("zeros from position " + position + " to the end (" + sizeBytes
+                                    + " preallocated bytes)");
                 }
             }
         }
@@ -124,9 +124,7 @@ final class SegmentDump {
             }
         } catch (RuntimeException e) {
             intact = false;
-            problem(
-                    "the records of the batch at position " + position + " cannot be read: " + e.getMessage(),
-                    position);
+            problem("cannot read the records of the batch at position " + position + ": " + e.getMessage(), position);
         }
     }
 

@@ -71,7 +71,7 @@ public final class SegmentFileScanner {
             return new ZeroTail(position, left);
         }
         if (left < SMALLEST_BATCH_BYTES) {
-            return damage("only " + left + " bytes left, less than a batch's header");
+            return damage("only " + left + " bytes left, less than a batch header");
         }
         byte magic = header.get(MAGIC_AT);
         if (magic != RecordBatch.MAGIC_VALUE_V2) {
@@ -82,7 +82,7 @@ public final class SegmentFileScanner {
             return damage("batch length " + (size - PREFIX_BYTES) + " is too small");
         }
         if (size > left || size > Integer.MAX_VALUE) {
-            return damage("the batch has " + size + " bytes, the file only " + left + " more");
+            return damage("the batch has " + size + " bytes, but only " + left + " are left in the file");
         }
         return check(MemoryRecords.readableRecords(batchBytes(size))
                 .batches()
@@ -140,7 +140,7 @@ public final class SegmentFileScanner {
         ByteBuffer bytes = ByteBuffer.allocate(size);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, at + bytes.position()) < 0) {
-                throw new IOException("the file became shorter while it was read");
+                throw new IOException("the file was truncated while it was being read");
             }
         }
         return bytes.flip();

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 /// `chronik topic alter`.
 @Command(
         name = "alter",
-        description = "Change settings of topics, or add partitions.",
+        description = "Change topic settings, or add partitions.",
         footer = {
             "",
             "Examples:",
@@ -39,38 +39,40 @@ final class TopicAlter extends ClientCommand {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Names, or with --regex expressions.")
+    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names, or regular expressions with --regex.")
     private List<String> names = List.of();
 
-    @Option(names = "--regex", description = "The names are regular expressions for whole names.")
+    @Option(
+            names = "--regex",
+            description = "Treat each name as a regular expression that must match the whole topic name.")
     private boolean regex;
 
     @Option(
             names = {"-c", "--config", "--set"},
             paramLabel = "KEY=VALUE",
-            description = "Set a topic setting; can be repeated.")
+            description = "Change a topic setting. Can be repeated.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     @Option(
             names = {"-d", "--delete-config", "--delete"},
             paramLabel = "KEY",
-            description = "Return a setting to its default; can be repeated.")
+            description = "Reset a setting to its default. Can be repeated.")
     private List<String> deletedConfigs = List.of();
 
     @Option(
             names = {"-p", "--partitions"},
             paramLabel = "COUNT",
-            description = "Grow to this many partitions. Keys then map to other partitions.")
+            description = "Increase the partition count to this number. This changes which partition a key maps to.")
     private @Nullable Integer partitions;
 
-    @Option(names = "--dry-run", description = "Ask the cluster whether it would do it, and change nothing.")
+    @Option(names = "--dry-run", description = "Validate the request without changing anything.")
     private boolean dryRun;
 
     @Override
     protected void checkUsage() {
         if (configs.isEmpty() && deletedConfigs.isEmpty() && partitions == null) {
             throw new ParameterException(
-                    spec.commandLine(), "nothing to change: give -c KEY=VALUE, --delete-config KEY or -p COUNT");
+                    spec.commandLine(), "nothing to change; pass -c KEY=VALUE, --delete-config KEY or -p COUNT");
         }
     }
 

@@ -28,31 +28,33 @@ import picocli.CommandLine.Parameters;
             "  chronik topic create orders -p 6 --dry-run",
         })
 final class TopicCreate extends ClientCommand {
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names of the topics.")
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Topic names.")
     private List<String> names = List.of();
 
     @Option(
             names = {"-p", "--partitions"},
-            description = "Number of partitions (default: the cluster's num.partitions).")
+            paramLabel = "COUNT",
+            description = "The number of partitions (default: the cluster's num.partitions).")
     private @Nullable Integer partitions;
 
     @Option(
             names = {"-r", "--replicas", "--replication-factor"},
-            description = "Number of replicas (default: the cluster's default.replication.factor).")
+            paramLabel = "COUNT",
+            description = "The replication factor (default: the cluster's default.replication.factor).")
     private @Nullable Short replicas;
 
     @Option(
             names = {"-c", "--config", "--topic-config"},
             paramLabel = "KEY=VALUE",
-            description = "A topic setting; can be repeated.")
+            description = "A topic setting, such as retention.ms=86400000. Can be repeated.")
     private Map<String, String> configs = new LinkedHashMap<>();
 
     @Option(
             names = {"--if-not-exists"},
-            description = "A topic that exists already is not a failure.")
+            description = "Do not fail if the topic already exists.")
     private boolean ifNotExists;
 
-    @Option(names = "--dry-run", description = "Ask the cluster whether it would do it, and change nothing.")
+    @Option(names = "--dry-run", description = "Validate the request without changing anything.")
     private boolean dryRun;
 
     @Override

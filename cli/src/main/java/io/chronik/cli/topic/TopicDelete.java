@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = "rm",
-        description = "Delete topics with all their records.",
+        description = "Delete topics and all their records.",
         footer = {
             "",
             "Examples:",
@@ -21,15 +21,15 @@ import picocli.CommandLine.Parameters;
             "  chronik topic delete --regex 'test-.*' --dry-run",
         })
 final class TopicDelete extends ClientCommand {
-    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Names, or with --regex expressions.")
+    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names, or regular expressions with --regex.")
     private List<String> names = List.of();
 
     @Option(
             names = {"-r", "--regex"},
-            description = "The names are regular expressions for whole names.")
+            description = "Treat each name as a regular expression that must match the whole topic name.")
     private boolean regex;
 
-    @Option(names = "--dry-run", description = "Show which topics would be deleted, and change nothing.")
+    @Option(names = "--dry-run", description = "Show which topics would be deleted, without deleting them.")
     private boolean dryRun;
 
     @Override

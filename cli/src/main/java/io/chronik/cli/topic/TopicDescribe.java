@@ -17,7 +17,11 @@ import picocli.CommandLine.Parameters;
 /// `chronik topic describe`.
 @Command(
         name = "describe",
-        description = "Show topics: a summary, the settings with their sources, and the partitions with their offsets.",
+        description = {
+            "Describe topics.",
+            "Prints a summary, the settings and their sources, and each partition's leader, in-sync replicas"
+                    + " (ISR) and offsets."
+        },
         footer = {
             "",
             "Examples:",
@@ -29,27 +33,27 @@ final class TopicDescribe extends ClientCommand {
     /// The parts of the text to print.
     record Sections(boolean summary, boolean configs, boolean partitions) {}
 
-    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Names, or with --regex expressions.")
+    @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names, or regular expressions with --regex.")
     private List<String> names = List.of();
 
     @Option(
             names = {"-r", "--regex"},
-            description = "The names are regular expressions for whole names.")
+            description = "Treat each name as a regular expression that must match the whole topic name.")
     private boolean regex;
 
     @Option(
             names = {"-s", "--summary-only"},
-            description = "Print the summary (together with other *-only options: those parts).")
+            description = "Only print the summary. The three *-only options can be combined.")
     private boolean summaryOnly;
 
     @Option(
             names = {"-c", "--configs-only"},
-            description = "Print the settings.")
+            description = "Only print the settings.")
     private boolean configsOnly;
 
     @Option(
             names = {"-p", "--partitions-only"},
-            description = "Print the partitions.")
+            description = "Only print the partitions.")
     private boolean partitionsOnly;
 
     @Override

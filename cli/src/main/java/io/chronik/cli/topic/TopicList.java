@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "List topics, all or those whose whole name matches a regular expression.",
+        description = "List topics.",
         footer = {
             "",
             "Examples:",
@@ -36,7 +36,10 @@ final class TopicList extends ClientCommand {
         }
     }
 
-    @Parameters(paramLabel = "REGEX", arity = "0..*", description = "Names or regular expressions to match.")
+    @Parameters(
+            paramLabel = "REGEX",
+            arity = "0..*",
+            description = "Only list topics whose whole name matches one of these regular expressions.")
     private List<String> expressions = List.of();
 
     @Option(

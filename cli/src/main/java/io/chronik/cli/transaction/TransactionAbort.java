@@ -22,38 +22,42 @@ import picocli.CommandLine.Spec;
 /// `chronik transactions abort`.
 @Command(
         name = "abort",
-        description = "Abort open transactions. Their producers are fenced: each has to begin anew, with"
-                + " initTransactions(). A hanging transaction, which no coordinator knows, is named by its place.",
+        description = {
+            "Abort open transactions.",
+            "This fences their producers, which must call initTransactions() again. For a hanging transaction,"
+                    + " which no coordinator knows, use --hanging."
+        },
         footer = {
             "",
             "Examples:",
             "  chronik transactions abort billing-1 --dry-run",
             "  chronik transactions abort billing-1",
-            "  chronik transactions abort --hanging orders:3@1042       as `chronik transactions list` shows it",
+            "  chronik transactions abort --hanging orders:3@1042       as shown by `chronik transactions list`",
         })
 final class TransactionAbort extends ClientCommand {
     @Spec
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "TRANSACTIONAL-ID", arity = "0..*", description = "The transactional ids.")
+    @Parameters(paramLabel = "TRANSACTIONAL-ID", arity = "0..*", description = "Transactional IDs.")
     private List<String> ids = List.of();
 
     @Option(
             names = "--hanging",
             paramLabel = TransactionStart.SYNTAX,
             converter = Converters.ToTransactionStart.class,
-            description = "A hanging transaction, by the offset at which it begins in a partition; can be repeated.")
+            description = "Abort the hanging transaction that starts at this offset. Can be repeated.")
     private List<TransactionStart> places = List.of();
 
-    @Option(names = "--dry-run", description = "Show which transactions would be aborted, and change nothing.")
+    @Option(names = "--dry-run", description = "Show which transactions would be aborted, without aborting them.")
     private boolean dryRun;
 
     @Override
     protected void checkUsage() {
         if (ids.isEmpty() && places.isEmpty()) {
             throw new ParameterException(
-                    spec.commandLine(), "say which: a transactional id, or --hanging " + TransactionStart.SYNTAX);
+                    spec.commandLine(),
+                    "missing transaction; pass a transactional ID or --hanging " + TransactionStart.SYNTAX);
         }
     }
 

@@ -15,9 +15,11 @@ import picocli.CommandLine.Parameters;
 /// `chronik transactions describe`.
 @Command(
         name = "describe",
-        description =
-                "Show transactions: state, producer, time-out, since when they are open, their partitions, and how"
-                        + " many records there wait for their end.",
+        description = {
+            "Describe transactions.",
+            "Prints the state, producer, timeout, start time and partitions, and how many records each"
+                    + " transaction blocks."
+        },
         footer = {
             "",
             "Examples:",
@@ -25,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  chronik transactions describe billing-1 -o json",
         })
 final class TransactionDescribe extends ClientCommand {
-    @Parameters(paramLabel = "TRANSACTIONAL-ID", arity = "1..*", description = "The transactional ids.")
+    @Parameters(paramLabel = "TRANSACTIONAL-ID", arity = "1..*", description = "Transactional IDs.")
     private List<String> ids = List.of();
 
     @Override

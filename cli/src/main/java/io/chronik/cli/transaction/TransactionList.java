@@ -23,8 +23,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "List transactions: first the open ones by age, with the records that readers of committed ones"
-                + " can't have before they end. Hanging ones, which no coordinator knows, have no name.",
+        description = {
+            "List transactions, the oldest open ones first.",
+            "BLOCKED-RECORDS counts the records that read_committed consumers cannot read until the transaction"
+                    + " ends. Hanging transactions, which no coordinator knows, have no transactional ID."
+        },
         footer = {
             "",
             "Examples:",
@@ -39,21 +42,21 @@ final class TransactionList extends ClientCommand {
             paramLabel = "REGEX",
             arity = "0..1",
             defaultValue = ".*",
-            description = "A transactional id or expression for whole ones.")
+            description = "Only list transactions whose whole transactional ID matches this regular expression.")
     private String expression = ".*";
 
     @Option(
             names = {"-s", "--state"},
             split = ",",
             paramLabel = "ongoing|preparecommit|prepareabort|hanging|completecommit|completeabort|empty",
-            description = "Only those in this state; can be repeated.")
+            description = "Only list transactions in this state. Can be repeated.")
     private List<TransactionStatus> states = List.of();
 
     @Option(
             names = "--older-than",
             paramLabel = "TIME",
             converter = Converters.ToDuration.class,
-            description = "Only those that are open for longer, as 90s, 5m or 1h.")
+            description = "Only list transactions that have been open for longer than this, such as 90s, 5m or 1h.")
     private @Nullable Duration olderThan;
 
     @Override

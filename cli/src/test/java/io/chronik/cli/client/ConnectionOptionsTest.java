@@ -87,7 +87,7 @@ class ConnectionOptionsTest {
         String file = file(("client.id=x\n" + name + "=a:1\n").getBytes(UTF_8));
         assertThatThrownBy(() -> bootstrap("--command-config", file))
                 .isInstanceOf(Failure.class)
-                .hasMessage(file + ", line 2: " + name + " is no property of a client; write bootstrap.servers");
+                .hasMessage(file + ", line 2: " + name + " is not a Kafka client property; use bootstrap.servers");
         assertThatThrownBy(() -> bootstrap("-X", name + "=a:1")).isInstanceOf(ParameterException.class);
     }
 
@@ -110,12 +110,12 @@ class ConnectionOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        a             | -b a: a has no port; write a:9092
-        a:1 b:2       | -b a:1 b:2: write a comma between nodes: a:1,b:2
-        a:1,b         | -b a:1,b: b has no port; write b:9092
-        a:x           | -b a:x: a:x is not HOST:PORT, as in localhost:9092
-        a:99999       | -b a:99999: the port 99999 is not between 1 and 65535
-        ','           | -b names no node; write HOST:PORT, as in localhost:9092
+        a             | -b a: a has no port; use a:9092
+        a:1 b:2       | -b a:1 b:2: separate the addresses with commas: a:1,b:2
+        a:1,b         | -b a:1,b: b has no port; use b:9092
+        a:x           | -b a:x: a:x is not HOST:PORT, for example localhost:9092
+        a:99999       | -b a:99999: port 99999 is not between 1 and 65535
+        ','           | -b is empty; use HOST:PORT, for example localhost:9092
         """)
     void anAddressThatMakesNoSenseIsExplained(String text, String message) {
         assertThatThrownBy(() -> connection("-b", text).clientProperties())

@@ -42,16 +42,16 @@ class SecurityPropertiesCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        LOGIN                                                       | line 1: sasl.jaas.config: only counts with security.protocol=SASL_SSL
-        ssl.truststore.location=/a                                  | line 1: ssl.truststore.location: only counts with security.protocol=SSL
-        security.protocol=SASL_SSL;LOGIN                            | line 2: sasl.jaas.config: needs sasl.mechanism, as in SCRAM-SHA-512
-        security.protocol=SASL_SSL;sasl.mechanism=PLAIN;sasl.jaas.config=a.B required x="1" | line 3: sasl.jaas.config: JAAS config entry not terminated by semi-colon; write it as in
-        security.protocol=SASL_SSL;sasl.mechanism=PLAIN;sasl.jaas.config=a.B required password=a b geheim | Value not specified for key a word in JAAS config; write it as in
+        LOGIN                                                       | line 1: sasl.jaas.config: has no effect without security.protocol=SASL_SSL
+        ssl.truststore.location=/a                                  | line 1: ssl.truststore.location: has no effect without security.protocol=SSL
+        security.protocol=SASL_SSL;LOGIN                            | line 2: sasl.jaas.config: requires sasl.mechanism, for example SCRAM-SHA-512
+        security.protocol=SASL_SSL;sasl.mechanism=PLAIN;sasl.jaas.config=a.B required x="1" | line 3: sasl.jaas.config: JAAS config entry not terminated by semi-colon; the expected format
+        security.protocol=SASL_SSL;sasl.mechanism=PLAIN;sasl.jaas.config=a.B required password=a b geheim | Value not specified for key a word in JAAS config; the expected format
         security.protocol=SSL;ssl.truststore.location=/none         | line 2: ssl.truststore.location: /none: there is no such file
         security.protocol=SSL;ssl.truststore.location=PEM           | is in PEM format; add ssl.truststore.type=PEM
-        security.protocol=SSL;ssl.keystore.type=PEM;ssl.keystore.location=OTHER | is not in PEM format, as ssl.keystore.type says
-        sasl.username=ann                                           | line 1: sasl.username is no property of a client; write sasl.jaas.config
-        ssl.ca.location=/a                                          | line 1: ssl.ca.location is no property of a client; write ssl.truststore.location
+        security.protocol=SSL;ssl.keystore.type=PEM;ssl.keystore.location=OTHER | is not in PEM format, but ssl.keystore.type is PEM
+        sasl.username=ann                                           | line 1: sasl.username is not a Kafka client property; use sasl.jaas.config
+        ssl.ca.location=/a                                          | line 1: ssl.ca.location is not a Kafka client property; use ssl.truststore.location
         """)
     void whatIsWrongIsSaidWithItsLine(String lines, String problem) throws IOException {
         Path pem = Files.writeString(directory.resolve("a.pem"), "# mine\n-----BEGIN CERTIFICATE-----\n");

@@ -70,7 +70,7 @@ class PartitionHealthTest {
         assertThat(dead.status()).isEqualTo("degraded");
         assertThat(dead.healthy()).isTrue();
         assertThat(dead.warnings()).singleElement().asString().contains("node 3", "fenced");
-        assertThat(behind.warnings()).containsExactly("1 partition has replicas that are not in sync");
+        assertThat(behind.warnings()).containsExactly("1 partition is under-replicated");
         assertThat(refusing.status()).isEqualTo("unhealthy");
         assertThat(List.of(HealthCommand.exitCode(well, true), HealthCommand.exitCode(dead, true)))
                 .containsExactly(0, 1);

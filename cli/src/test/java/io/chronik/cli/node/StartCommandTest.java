@@ -139,7 +139,7 @@ class StartCommandTest {
     @Test
     void formingAndJoiningExcludeEachOther() {
         assertThatThrownBy(() -> load("--cluster", "1@127.0.0.1:9093", "--join", "127.0.0.1:9093"))
-                .hasMessageContaining("use one of them");
+                .hasMessageContaining("use either --cluster");
     }
 
     private NodeConfig load(String... args) {

@@ -32,7 +32,7 @@ class SeedTest {
                         new NewTopic("a", Optional.empty(), Optional.empty()).configs(Map.of()),
                         new NewTopic("b", 3, (short) 1).configs(Map.of("cleanup.policy", "compact")));
         assertThatThrownBy(() -> Seed.read(null, Map.of(Seed.VARIABLE, "b:many")))
-                .hasMessageStartingWith("KAFKA_CREATE_TOPICS: b:many: partitions is a whole number");
+                .hasMessageStartingWith("KAFKA_CREATE_TOPICS: b:many: partitions must be an integer");
     }
 
     @ParameterizedTest
@@ -48,11 +48,11 @@ class SeedTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{\"topic\":\"a\",\"valeu\":1} | this has topic, valeu",
+                "{\"topic\":\"a\",\"valeu\":1} | this entry has topic, valeu",
                 "{\"value\":1} | entry 1: topic is missing",
                 "{\"topic\":\"a b\"} | Topic name is invalid",
-                "topic: a | line 1: no JSON",
-                "{\"topic\":\"a\",\"value\":\"x\",\"valueEncoding\":\"hex\"} | value is no hex"
+                "topic: a | line 1: invalid JSON",
+                "{\"topic\":\"a\",\"value\":\"x\",\"valueEncoding\":\"hex\"} | value is not valid hex"
             })
     void whatIsWrongIsNamed(String text, String reason) {
         assertThatThrownBy(() -> read(text, "UTF-8")).hasMessageContaining(reason);

@@ -107,7 +107,7 @@ class LogDumpTest {
         Files.write(segment, new byte[4096], StandardOpenOption.APPEND);
         Run run = dump(segment.toString());
         assertThat(run.exitCode).isZero();
-        assertThat(run.out).contains("zero bytes from position").contains("4096 bytes");
+        assertThat(run.out).contains("zeros from position").contains("4096 preallocated bytes");
     }
 
     @Test

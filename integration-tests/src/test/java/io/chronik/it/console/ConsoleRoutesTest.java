@@ -277,17 +277,17 @@ class ConsoleRoutesTest {
             value = {
                 "GET topics/metrisc | 404 | did you mean metrics?",
                 "GET topics/a%20b | 400 | a b",
-                "GET topics/metrics/records?limit=0 | 400 | limit is a whole number",
+                "GET topics/metrics/records?limit=0 | 400 | limit must be an integer",
                 "GET topics/metrics/records?from=@soon | 400 | not a time",
                 "GET topics/metrics/records?partition=9 | 404 | has no partition 9",
                 "GET topics/metrics/records?cursor=x | 400 | PARTITION:OFFSET",
                 "GET topics/metrics/records/0:99 | 404 | no record at this offset",
-                "POST topics { | 400 | no JSON",
+                "POST topics { | 400 | invalid JSON",
                 "POST topics {'topic':'metrics'} | 409 | exists",
                 "PATCH topics/metrics {'configs':{'retention.ms':'x'}} | 400 | retention.ms",
                 "PUT topics | 405 | GET, HEAD, POST, OPTIONS",
-                "GET groups/none | 404 | no group none",
-                "PUT nodes/9/drain | 400 | no node 9"
+                "GET groups/none | 404 | group none does not exist",
+                "PUT nodes/9/drain | 400 | node 9 does not exist"
             })
     void whatIsWrongIsNamed(String request, int status, String reason) {
         http.ask("POST", "topics", "{'topic':'metrics'}");
@@ -374,7 +374,7 @@ class ConsoleRoutesTest {
         try (NodeProcess seeded = NodeProcess.in(directory.resolve("refused")).arguments("--seed", seed.toString())) {
             assertThat(seeded.launch().join()).isFalse();
             assertThat(seeded.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
-            assertThat(seeded.tail()).contains("seed of topic t", "delete it");
+            assertThat(seeded.tail()).contains("cannot seed topic t", "delete it");
 
             assertThat(Http.of(seeded.start()).get("topics/t/records").findValuesAsText("text"))
                     .containsExactly("taken");

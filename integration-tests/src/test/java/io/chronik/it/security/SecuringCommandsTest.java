@@ -63,7 +63,7 @@ class SecuringCommandsTest {
             // Then
             assertThat(SecurityCommands.chronik("topic list -b " + node.bootstrap() + " --timeout 1")
                             .err())
-                    .contains("takes TLS only");
+                    .contains("requires TLS");
             Command.Result check = commands.security("check").expectSuccess();
             assertThat(check.out()).doesNotContain("OPEN", "ENDING");
             assertThat(Pages.get(node.httpAddress(), "/readyz").body()).contains("https only");
@@ -97,7 +97,7 @@ class SecuringCommandsTest {
         assertThat(SecurityCommands.lines(commands.properties("admin.properties")))
                 .hasSize(4);
         assertThat(encrypted("/readyz")).isEqualTo(200);
-        assertThat(commands.security("renew").expectSuccess().out()).contains("new certificate until");
+        assertThat(commands.security("renew").expectSuccess().out()).contains("new certificate, valid until");
     }
 
     /// The status of a page that was asked for by `https://`.
@@ -118,7 +118,11 @@ class SecuringCommandsTest {
         String said = commands.security("init").expectSuccess().out();
 
         // Then
-        assertThat(said).contains("is there: ", "node 1          has a certificate until", "can log in");
+        assertThat(said)
+                .contains(
+                        "using the existing CA: ",
+                        "node 1          has a certificate, valid until",
+                        "authenticated successfully");
         assertThat(files.resolve("authority.key")).hasContent(authority);
 
         // And a directory of another cluster is not taken for this one's
@@ -128,10 +132,10 @@ class SecuringCommandsTest {
         node.start();
         Command.Result other = commands.security("init");
         assertThat(other.exitCode()).isEqualTo(1);
-        assertThat(other.err()).contains("belongs to the cluster", "--directory");
+        assertThat(other.err()).contains("belongs to cluster", "--directory");
         Command.Result early = commands.security("finish");
         assertThat(early.exitCode()).isEqualTo(1);
-        assertThat(early.err()).contains("comes without TLS itself");
+        assertThat(early.err()).contains("is connected without TLS");
     }
 
     @Test
@@ -151,7 +155,7 @@ class SecuringCommandsTest {
             // Then: it is a node like the other, and gets its certificates as that does
             assertThat(commands.security("check").out()).doesNotContain("OPEN");
             assertThat(commands.security("init").expectSuccess().out())
-                    .contains("node 2          new certificate until");
+                    .contains("node 2          new certificate, valid until");
             commands.security("renew").expectSuccess();
             assertThat(Clients.get(admin.describeCluster().nodes())).hasSize(2);
 
@@ -163,7 +167,7 @@ class SecuringCommandsTest {
             commands.security("finish").expectSuccess();
             assertThat(commands.security("admit 2 --data-dir " + other.dataDir())
                             .err())
-                    .contains("has started already");
+                    .contains("has already started");
         }
     }
 }

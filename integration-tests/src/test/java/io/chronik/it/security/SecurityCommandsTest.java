@@ -81,10 +81,11 @@ class SecurityCommandsTest {
         // Then
         assertThat(chronik("user list").out()).containsPattern("ann +SCRAM-SHA-256 +0\n");
         assertThat(chronik("user delete ann").expectSuccess().out()).isEqualTo("USER  STATUS\nann   ok\n");
-        assertThat(complaint("user delete bo")).isEqualTo("there is no user bo; did you mean bob?");
+        assertThat(complaint("user delete bo")).isEqualTo("user bo does not exist; did you mean bob?");
         assertThat(chronik("user set eve --generate --password-file x").exitCode())
                 .isEqualTo(2);
-        assertThat(chronik("user set jürgen --generate").expectSuccess().err()).contains("by PLAIN only");
+        assertThat(chronik("user set jürgen --generate").expectSuccess().err())
+                .contains("only authenticate with SASL/PLAIN");
     }
 
     @Test
@@ -113,10 +114,10 @@ class SecurityCommandsTest {
 
         // Then
         assertThat(same.expectSuccess().out())
-                .contains("Password of typed: ", "Once more: ", "SCRAM-SHA-512")
+                .contains("Password for typed: ", "Repeat the password: ", "SCRAM-SHA-512")
                 .doesNotContain("geheim");
         assertThat(other.exitCode()).isEqualTo(1);
-        assertThat(other.out()).contains("chronik: the two passwords differ").doesNotContain("geheim", "anders");
+        assertThat(other.out()).contains("chronik: the passwords do not match").doesNotContain("geheim", "anders");
     }
 
     @Test
@@ -124,7 +125,8 @@ class SecurityCommandsTest {
         // When
         Command.Result odd = chronik("acl add kim read,write topic:orders group:billing");
         assertThat(odd.exitCode()).isEqualTo(2);
-        assertThat(odd.err()).contains("nobody can write a group; there is alter-configs, delete, describe");
+        assertThat(odd.err())
+                .contains("write does not apply to a group; choose one of: alter-configs, delete, describe");
         chronik("acl add kim read topic:orders group:billing").expectSuccess();
         chronik("acl add kim write,create TOPIC:in- --pattern prefixed --host 10.0.0.7")
                 .expectSuccess();
@@ -144,7 +146,7 @@ class SecurityCommandsTest {
         // Then
         assertThat(chronik("acl list kim").out().lines()).hasSize(2);
         chronik("acl remove kim all topic:in-secret --deny").expectSuccess();
-        assertThat(complaint("acl remove kim")).startsWith("there is no such rule;");
+        assertThat(complaint("acl remove kim")).startsWith("no ACL matches;");
     }
 
     @Test

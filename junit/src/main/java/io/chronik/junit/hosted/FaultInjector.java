@@ -58,7 +58,8 @@ final class FaultInjector {
                 Errors error =
                         request.body() instanceof ProduceRequest produce ? errorFor(produce.data()) : Errors.NONE;
                 if (error == Errors.NONE) node.handle(new FaultyRequest(request));
-                else if (((ProduceRequest) request.body()).acks() == 0) request.close("a test refuses it");
+                else if (((ProduceRequest) request.body()).acks() == 0)
+                    request.close("rejected by a fault that the test injected");
                 else request.fail(error.exception());
             }
         };

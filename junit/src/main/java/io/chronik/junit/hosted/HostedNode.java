@@ -97,7 +97,7 @@ public final class HostedNode implements Hosted {
                 Stream.of(Errors.values())
                         .filter(known -> known != Errors.NONE && known.name().equals(error))
                         .findFirst()
-                        .orElseThrow(() -> new IllegalStateException("Kafka's protocol has no error " + error)));
+                        .orElseThrow(() -> new IllegalStateException("unknown Kafka error code " + error)));
     }
 
     @Override
@@ -110,7 +110,8 @@ public final class HostedNode implements Hosted {
                 .topic(topic)
                 .filter(found ->
                         partition >= 0 && partition < found.partitions().size())
-                .orElseThrow(() -> new IllegalStateException("there is no partition " + topic + "-" + partition));
+                .orElseThrow(
+                        () -> new IllegalStateException("partition " + topic + "-" + partition + " does not exist"));
         faults.loseLeadership(new TopicIdPartition(known.id(), partition, topic));
     }
 

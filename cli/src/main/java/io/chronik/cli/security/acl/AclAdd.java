@@ -26,14 +26,16 @@ import picocli.CommandLine.Spec;
 /// `chronik security acl add`.
 @Command(
         name = "add",
-        description = "Add rules: one for each operation on each resource. Who may read, write, delete or alter"
-                + " something may describe it, too.",
+        description = {
+            "Add ACLs, one for each operation on each resource.",
+            "Allowing read, write, delete or alter also allows describe."
+        },
         footer = {
             "",
             "Examples:",
             "  chronik security acl add ann read topic:orders group:billing            a consumer",
             "  chronik security acl add bob write,create topic:orders- -p prefixed     a producer of orders-...",
-            "  chronik security acl add '*' describe cluster                           everybody",
+            "  chronik security acl add '*' describe cluster                           all users",
             "  chronik security acl add eve all topic:payroll --deny",
             "  chronik security acl add ann read topic:orders --host 10.0.0.0/8        from one network only",
         })
@@ -42,7 +44,10 @@ final class AclAdd extends AdministratorCommand {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "USER", description = "The name, that of a certificate, or '*'.")
+    @Parameters(
+            index = "0",
+            paramLabel = "USER",
+            description = "A user name, a certificate's distinguished name, or '*' for all users.")
     private String user = "";
 
     @Parameters(
@@ -50,7 +55,7 @@ final class AclAdd extends AdministratorCommand {
             split = ",",
             paramLabel = "OPERATION",
             converter = AclSyntax.OperationConverter.class,
-            description = "What to allow: " + AclSyntax.OPERATIONS)
+            description = "The operations to allow or deny: " + AclSyntax.OPERATIONS)
     private List<AclOperation> operations = List.of();
 
     @Parameters(
@@ -58,7 +63,8 @@ final class AclAdd extends AdministratorCommand {
             arity = "1..*",
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
-            description = "With what, as topic:NAME, group:NAME, transactional-id:NAME or cluster; '*' is every name.")
+            description = "The resources: topic:NAME, group:NAME, transactional-id:NAME or cluster. The name '*'"
+                    + " matches all names.")
     private List<AclSyntax.AclResource> targets = List.of();
 
     @Mixin
@@ -90,7 +96,7 @@ final class AclAdd extends AdministratorCommand {
     private List<AclBinding> rules() {
         String principal = AclSyntax.principal(user);
         if (!principal.startsWith(KafkaPrincipal.USER_TYPE + ":"))
-            throw new IllegalArgumentException("everybody here is a User: write User:" + user);
+            throw new IllegalArgumentException("the only supported principal type is User; use User:" + user);
         List<AclBinding> rules = new ArrayList<>();
         for (AclSyntax.AclResource target : targets) {
             for (AclOperation operation : operations) {
@@ -110,8 +116,9 @@ final class AclAdd extends AdministratorCommand {
         PatternType type = target.type() == ResourceType.CLUSTER ? PatternType.LITERAL : options.pattern.kafka;
         boolean isStarred = target.name().length() > 1 && target.name().endsWith("*");
         if (target.type() == ResourceType.TOPIC && isStarred)
-            throw new IllegalArgumentException("no topic has a name with *; for all that begin so, write --pattern"
-                    + " prefixed topic:" + target.name().replaceFirst("\\*+$", ""));
+            throw new IllegalArgumentException(
+                    "topic names cannot contain *; to match a prefix, use --pattern prefixed topic:"
+                            + target.name().replaceFirst("\\*+$", ""));
         return new ResourcePattern(target.type(), target.name(), type);
     }
 }

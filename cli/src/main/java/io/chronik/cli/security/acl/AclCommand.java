@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik security acl`.
 @Command(
         name = "acl",
-        description = "List, add and remove the rules that say who may do what.",
+        description = "List, add and remove ACLs (access control lists).",
         footer = {
             "",
             "Examples:",

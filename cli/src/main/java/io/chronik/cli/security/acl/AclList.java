@@ -21,23 +21,24 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "List rules: all, those about a user, or those that count for a resource.",
+        description = "List ACLs, optionally only those of one user or resource.",
         footer = {
             "",
             "Examples:",
             "  chronik security acl list",
             "  chronik security acl list ann",
-            "  chronik security acl list --resource topic:orders        prefixes and * that match it, too",
+            "  chronik security acl list --resource topic:orders        includes matching prefix and * ACLs",
         })
 final class AclList extends AdministratorCommand {
-    @Parameters(paramLabel = "USER", arity = "0..1", description = "Only rules that name this user.")
+    @Parameters(paramLabel = "USER", arity = "0..1", description = "Only list ACLs for this user.")
     private @Nullable String user;
 
     @Option(
             names = {"-r", "--resource"},
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
-            description = "Only rules that count for it, as topic:NAME, group:NAME, transactional-id:NAME or cluster.")
+            description = "Only list ACLs that apply to this resource: topic:NAME, group:NAME, transactional-id:NAME"
+                    + " or cluster.")
     private AclSyntax.@Nullable AclResource target;
 
     @Override

@@ -23,17 +23,17 @@ final class AclOptions {
             names = {"-p", "--pattern", "--resource-pattern-type"},
             paramLabel = "literal|prefixed",
             defaultValue = "literal",
-            description = "Whether the names are whole, or the beginnings of names (default: ${DEFAULT-VALUE}).")
+            description = "Match resource names exactly, or as prefixes (default: ${DEFAULT-VALUE}).")
     Pattern pattern = Pattern.literal;
 
-    @Option(names = "--deny", description = "A rule that refuses; it wins over those that allow.")
+    @Option(names = "--deny", description = "Use DENY instead of ALLOW. A DENY ACL overrides any ALLOW ACL.")
     boolean deny;
 
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
             split = ",",
-            description = "Only for clients at this IP address or in this CIDR range (default: all clients).")
+            description = "Only apply to clients at this IP address or in this CIDR range (default: all clients).")
     List<String> hosts = List.of();
 
     AclPermissionType permission() {

@@ -27,8 +27,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         aliases = "rm",
-        description = "Remove rules, written as they were added; without operations or resources, whatever a user was"
-                + " allowed. Rules that refuse stay, unless --deny is given.",
+        description = {
+            "Remove ACLs.",
+            "Pass the same arguments as to `acl add`, or only a user to remove all of that user's ALLOW ACLs."
+                    + " DENY ACLs are only removed with --deny."
+        },
         footer = {
             "",
             "Examples:",
@@ -37,7 +40,10 @@ import picocli.CommandLine.Parameters;
             "  chronik security acl remove eve all topic:payroll --deny",
         })
 final class AclRemove extends AdministratorCommand {
-    @Parameters(index = "0", paramLabel = "USER", description = "The name, that of a certificate, or '*'.")
+    @Parameters(
+            index = "0",
+            paramLabel = "USER",
+            description = "A user name, a certificate's distinguished name, or '*' for all users.")
     private String user = "";
 
     @Parameters(
@@ -46,7 +52,7 @@ final class AclRemove extends AdministratorCommand {
             split = ",",
             paramLabel = "OPERATION",
             converter = AclSyntax.OperationConverter.class,
-            description = "What was allowed: " + AclSyntax.OPERATIONS)
+            description = "The operations: " + AclSyntax.OPERATIONS)
     private List<AclOperation> operations = List.of();
 
     @Parameters(
@@ -54,13 +60,13 @@ final class AclRemove extends AdministratorCommand {
             arity = "0..*",
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
-            description = "With what, as topic:NAME, group:NAME, transactional-id:NAME or cluster.")
+            description = "The resource: topic:NAME, group:NAME, transactional-id:NAME or cluster.")
     private List<AclSyntax.AclResource> targets = List.of();
 
     @Mixin
     private final AclOptions options = new AclOptions();
 
-    @Option(names = "--dry-run", description = "Show which rules would be removed, and change nothing.")
+    @Option(names = "--dry-run", description = "Show which ACLs would be removed, without removing them.")
     private boolean dryRun;
 
     @Override
@@ -71,7 +77,7 @@ final class AclRemove extends AdministratorCommand {
                 removed.addAll(AdminResults.await(admin.describeAcls(filter).values()));
         else removed.addAll(AdminResults.await(admin.deleteAcls(filters()).all()));
         if (removed.isEmpty())
-            throw new Failure("there is no such rule; `chronik security acl list " + user + "` shows what there is");
+            throw new Failure("no ACL matches; run `chronik security acl list " + user + "` to see the existing ones");
         List<ListedAcl> rules = ListedAcl.sorted(removed);
         output.show(rules, out -> AclList.table(rules).print(out));
         return 0;

@@ -45,7 +45,7 @@ final class AclSyntax {
         return known.stream()
                 .filter(operation -> plain(operation.name()).equals(plain(written)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no operation " + written
+                .orElseThrow(() -> new IllegalArgumentException("unknown operation " + written
                         + offer(known.stream().map(AclSyntax::lower).toList(), written)));
     }
 
@@ -57,19 +57,18 @@ final class AclSyntax {
         ResourceType type = AuthorizedOperations.OF.keySet().stream()
                 .filter(known -> plain(known.name()).equals(plain(kind)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        written + " is no resource: write KIND:NAME, as in topic:orders, with "
-                                + AuthorizedOperations.OF.keySet().stream()
-                                        .map(AclSyntax::lower)
-                                        .sorted()
-                                        .collect(Collectors.joining(", "))));
+                .orElseThrow(() -> new IllegalArgumentException(written
+                        + " is not a resource; use TYPE:NAME, for example topic:orders, where TYPE is one of "
+                        + AuthorizedOperations.OF.keySet().stream()
+                                .map(AclSyntax::lower)
+                                .sorted()
+                                .collect(Collectors.joining(", "))));
         if (type == ResourceType.CLUSTER) {
             if (!name.isEmpty() && !name.equals(Resource.CLUSTER_NAME))
-                throw new IllegalArgumentException("there is one cluster: write cluster, without a name");
+                throw new IllegalArgumentException("the cluster resource has no name; use just cluster");
             return new AclResource(type, Resource.CLUSTER_NAME);
         }
-        if (name.isEmpty())
-            throw new IllegalArgumentException(written + " has no name: write " + lower(type) + ":NAME");
+        if (name.isEmpty()) throw new IllegalArgumentException(written + " has no name; use " + lower(type) + ":NAME");
         return new AclResource(type, name);
     }
 
@@ -77,8 +76,9 @@ final class AclSyntax {
     static void requireFit(AclOperation operation, AclResource target) {
         var possible = AuthorizedOperations.OF.get(target.type);
         if (operation == AclOperation.ALL || possible == null || possible.contains(operation)) return;
-        throw new IllegalArgumentException("nobody can " + lower(operation) + " a " + lower(target.type) + "; there is "
-                + possible.stream().map(AclSyntax::lower).sorted().collect(Collectors.joining(", ")) + ", all");
+        throw new IllegalArgumentException(
+                "the operation " + lower(operation) + " does not apply to a " + lower(target.type) + "; choose one of: "
+                        + possible.stream().map(AclSyntax::lower).sorted().collect(Collectors.joining(", ")) + ", all");
     }
 
     /// The address that a node sees for a client at `written`: an IP address in any notation, or a host name. `*` is a
@@ -112,7 +112,7 @@ final class AclSyntax {
 
     private static String offer(List<String> words, String written) {
         String near = DidYouMean.among(words, written);
-        return near.isEmpty() ? "; there is " + String.join(", ", words) : near;
+        return near.isEmpty() ? "; choose one of: " + String.join(", ", words) : near;
     }
 
     static final class OperationConverter implements ITypeConverter<AclOperation> {

@@ -16,7 +16,10 @@ import picocli.CommandLine.Spec;
 /// `chronik security can`.
 @Command(
         name = "can",
-        description = "Say whether a user may do something, and by which rule. Exit code 0 for yes, 1 for no.",
+        description = {
+            "Check whether a user is authorized for an operation, and show the ACL that decides.",
+            "Exits with 0 for yes and 1 for no."
+        },
         footer = {
             "",
             "Examples:",
@@ -35,28 +38,29 @@ public final class CanCommand extends AdministratorCommand {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "USER", description = "The name, or that of a certificate.")
+    @Parameters(index = "0", paramLabel = "USER", description = "A user name, or a certificate's distinguished name.")
     private String user = "";
 
     @Parameters(
             index = "1",
             paramLabel = "OPERATION",
             converter = AclSyntax.OperationConverter.class,
-            description = "What to do: " + AclSyntax.OPERATIONS)
+            description = "The operation: " + AclSyntax.OPERATIONS)
     private AclOperation operation = AclOperation.UNKNOWN;
 
     @Parameters(
             index = "2",
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
-            description = "With what, as topic:NAME, group:NAME, transactional-id:NAME or cluster.")
+            description = "The resource: topic:NAME, group:NAME, transactional-id:NAME or cluster.")
     @SuppressWarnings("NullAway.Init")
     private AclSyntax.AclResource target;
 
     @Option(
             names = "--host",
             paramLabel = "ADDRESS",
-            description = "The client's IP address, or a host name to resolve here (default: " + LOOPBACK + ").")
+            description =
+                    "The client's IP address, or a host name to resolve on this machine (default: " + LOOPBACK + ").")
     private @Nullable String host;
 
     /// The client's address as a node sees it.
@@ -78,8 +82,8 @@ public final class CanCommand extends AdministratorCommand {
         AuthorizationState state = ClusterAuthorization.of(admin);
         AclPolicy.Verdict verdict = ClusterAuthorization.judge(state, principal, address, operation, target);
         if (host == null && state.enabled() && state.policy().dependsOnHost(principal, target.type(), target.name()))
-            output.warn("some of these ACLs depend on the client's address; this answer is for " + LOOPBACK
-                    + ", and --host sets another");
+            output.warn("some of these ACLs depend on the client's address; this result is for " + LOOPBACK
+                    + ", so pass --host to check another address");
         Answer answer = new Answer(
                 principal,
                 operation.name(),

@@ -11,8 +11,11 @@ import picocli.CommandLine.Command;
 /// `chronik security check`.
 @Command(
         name = "check",
-        description = "Find what is open, what ends soon, and rules that match nothing, each with the command that"
-                + " mends it. Exit code 1 when something is open or ends soon.",
+        description = {
+            "Report unsecured listeners, expiring certificates and unused ACLs.",
+            "Each finding comes with the command that fixes it. Exits with 1 if something is unsecured (OPEN) or"
+                    + " expires soon (ENDING)."
+        },
         footer = {"", "Examples:", "  chronik security check", "  chronik security check -o json"})
 public final class CheckCommand extends AdministratorCommand {
     private static final int WIDTH = 8;
@@ -21,7 +24,7 @@ public final class CheckCommand extends AdministratorCommand {
     protected int run(Admin admin) {
         List<SecurityFinding> findings = SecurityChecks.of(ObservedSecurity.of(admin, connection), Instant.now());
         output.show(findings, out -> {
-            if (findings.isEmpty()) out.println("nothing is open");
+            if (findings.isEmpty()) out.println("no security problems found");
             for (SecurityFinding finding : findings) {
                 String level = finding.level().name().toUpperCase(Locale.ROOT);
                 out.println(level + " ".repeat(WIDTH - level.length()) + OneLine.of(finding.what()));

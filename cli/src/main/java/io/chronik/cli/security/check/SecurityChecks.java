@@ -59,11 +59,11 @@ final class SecurityChecks {
     private void aboutTheMode() {
         String mode = observed.rules().mode();
         if (!observed.rules().enabled())
-            findings.add(
-                    SecurityFinding.open("anybody who reaches a port may do everything: no rule counts yet", INIT));
-        if (mode.equals(SecurityMode.OPTIONAL))
             findings.add(SecurityFinding.open(
-                    "whoever comes without TLS may do everything: chronik.security is optional", FINISH));
+                    "authorization is disabled: any client that can reach a port has full access", INIT));
+        if (mode.equals(SecurityMode.OPTIONAL))
+            findings.add(
+                    SecurityFinding.open("plaintext clients have full access: chronik.security is optional", FINISH));
     }
 
     private void aboutListeners(ObservedSecurity.NodeView node) {
@@ -73,18 +73,18 @@ final class SecurityChecks {
         while (listener.find()) {
             String protocol = protocol(node, listener.group(1));
             if (protocol.endsWith("SSL")) continue;
-            String what = "node " + node.id() + " takes connections without TLS at " + listener.group(2) + ":"
+            String what = "node " + node.id() + " accepts plaintext connections at " + listener.group(2) + ":"
                     + listener.group(3) + " (" + listener.group(1) + ")";
             findings.add(
                     isLoopback(listener.group(2))
-                            ? SecurityFinding.note(what + ", from its own machine only", mend)
+                            ? SecurityFinding.note(what + ", from localhost only", mend)
                             : SecurityFinding.open(what, mend));
         }
         String http = node.settings().getOrDefault("chronik.http.listener", "off");
         boolean isOpen =
                 !http.equals("off") && !http.startsWith("https://") && !isLoopback(http.replaceFirst(":[0-9]+$", ""));
         if (isOpen)
-            findings.add(SecurityFinding.open("node " + node.id() + " shows its metrics without TLS at " + http, mend));
+            findings.add(SecurityFinding.open("node " + node.id() + " serves metrics without TLS at " + http, mend));
     }
 
     /// A listener is named after its protocol, or the map says it.
@@ -104,13 +104,15 @@ final class SecurityChecks {
 
     private void aboutCertificate(ObservedSecurity.NodeView node) {
         if (node.shown().isEmpty() && !observed.rules().mode().equals(SecurityMode.OFF))
-            findings.add(SecurityFinding.open("node " + node.id() + " speaks no TLS: it has no certificate", INIT));
+            findings.add(SecurityFinding.open("node " + node.id() + " does not use TLS: it has no certificate", INIT));
         if (node.shown().isEmpty() || !endsWithin(node.shown().get(), CERTIFICATE_SOON)) return;
         boolean isOurs = node.settings().containsKey("chronik.tls.certificate");
         findings.add(SecurityFinding.ending(
-                "the certificate of node " + node.id() + " ends on "
+                "the certificate of node " + node.id() + " expires on "
                         + day(node.shown().get()),
-                isOurs ? "chronik security renew" : "put a new one into the file of ssl.keystore.location"));
+                isOurs
+                        ? "chronik security renew"
+                        : "replace the certificate in the file that ssl.keystore.location names"));
     }
 
     private void aboutAuthorities() {
@@ -118,11 +120,11 @@ final class SecurityChecks {
         if (authorities.isEmpty()) return;
         if (endsWithin(authorities.getFirst(), AUTHORITY_SOON))
             findings.add(SecurityFinding.ending(
-                    "the authority that signs certificates ends on " + day(authorities.getFirst()),
+                    "the CA certificate expires on " + day(authorities.getFirst()),
                     "chronik security renew --authority"));
         if (authorities.size() > 1)
             findings.add(SecurityFinding.note(
-                    authorities.size() + " authorities are trusted: "
+                    authorities.size() + " CAs are trusted: "
                             + authorities.stream()
                                     .map(each -> each.getSubjectX500Principal().getName())
                                     .collect(Collectors.joining("; ")),
@@ -141,11 +143,11 @@ final class SecurityChecks {
         AclPolicy rules = observed.rules().policy();
         if (rules.allowIfNoAcl())
             findings.add(SecurityFinding.open(
-                    "everybody may use what no rule is about: allow.everyone.if.no.acl.found is true",
+                    "all users can access resources that have no ACL: allow.everyone.if.no.acl.found is true",
                     setting("allow.everyone.if.no.acl.found=false")));
         if (rules.superUsers().contains("User:ANONYMOUS"))
             findings.add(SecurityFinding.open(
-                    "whoever comes without a name may do everything: User:ANONYMOUS is in super.users",
+                    "unauthenticated clients have full access: User:ANONYMOUS is in super.users",
                     setting("super.users=["
                             + rules.superUsers().stream()
                                     .filter(user -> !user.equals("User:ANONYMOUS"))
@@ -153,8 +155,8 @@ final class SecurityChecks {
                                     .collect(Collectors.joining(";"))
                             + "]")));
         if (!rules.superUsers().isEmpty())
-            findings.add(SecurityFinding.note(
-                    "may do everything: " + rules.superUsers().stream().sorted().collect(Collectors.joining(", "))));
+            findings.add(SecurityFinding.note("super users have full access: "
+                    + rules.superUsers().stream().sorted().collect(Collectors.joining(", "))));
     }
 
     private static String setting(String value) {
@@ -174,12 +176,12 @@ final class SecurityChecks {
                     allows ? SecurityFinding.note(what, removal(rule)) : SecurityFinding.open(what, removal(rule)));
         } else if (isForAll && allows)
             findings.add(SecurityFinding.open(
-                    "a rule is for everybody who can connect" + (host.equals(AclHost.ANY) ? "" : " from " + host) + ": "
-                            + AclPolicy.text(rule),
+                    "an ACL allows every client that can connect" + (host.equals(AclHost.ANY) ? "" : " from " + host)
+                            + ": " + AclPolicy.text(rule),
                     removal(rule)));
         else if (matchesNothing(rule))
             findings.add(SecurityFinding.note(
-                    "a rule matches nothing that there is: " + AclPolicy.text(rule), removal(rule)));
+                    "an ACL matches no existing resource: " + AclPolicy.text(rule), removal(rule)));
     }
 
     private boolean matchesNothing(AclBinding rule) {
@@ -227,7 +229,7 @@ final class SecurityChecks {
             if (!isNamed)
                 findings.add(new SecurityFinding(
                         SecurityFinding.Level.note,
-                        "no rule is about the user " + user,
+                        "user " + user + " has no ACLs",
                         Optional.of("chronik security acl add " + word(user)
                                 + " read topic:NAME, or security user delete " + word(user))));
         }

@@ -48,12 +48,13 @@ final class AdminAccount {
                                 && certificate.getNotAfter().toInstant().isAfter(now.plus(ClusterTlsSetup.SOON)))
                         .isPresent();
         if (isGood) {
-            steps.report("administrator", "has a certificate until " + ClusterTlsSetup.day(before.orElseThrow()));
+            steps.report(
+                    "administrator", "has a certificate, valid until " + ClusterTlsSetup.day(before.orElseThrow()));
             return;
         }
         CertificateAuthority.Identity identity = authority.client(name, now, life);
         keeping.write(SecurityDirectory.ADMIN, identity.pem());
-        steps.report("administrator", "new certificate until " + ClusterTlsSetup.day(identity.certificate()));
+        steps.report("administrator", "new certificate, valid until " + ClusterTlsSetup.day(identity.certificate()));
     }
 
     /// The password is on the disk before the cluster knows it.
@@ -62,18 +63,20 @@ final class AdminAccount {
         Optional<String> kept = keeping.read(SecurityDirectory.PASSWORD);
         if (!known.isEmpty()) {
             if (kept.isEmpty())
-                throw new Failure("there is a user " + name + " already, whose password is not in " + keeping
-                        + "; name another administrator with --admin, or delete that one");
+                throw new Failure("user " + name + " already exists, but its password is not in " + keeping
+                        + "; choose another administrator with --admin, or delete that user");
             steps.report(
                     "administrator",
-                    name + " is there, with the password in " + keeping.file(SecurityDirectory.PASSWORD));
+                    "user " + name + " exists; its password is in " + keeping.file(SecurityDirectory.PASSWORD));
             if (known.containsAll(List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512))) return;
         }
         String password = kept.map(String::strip).orElseGet(PasswordGenerator::password);
         if (kept.isEmpty()) keeping.write(SecurityDirectory.PASSWORD, password + "\n");
         AdminResults.await(UserAdmin.set(admin, name, ScramMechanism.SCRAM_SHA_256, password));
         AdminResults.await(UserAdmin.set(admin, name, ScramMechanism.SCRAM_SHA_512, password));
-        steps.report("administrator", name + " has the password in " + keeping.file(SecurityDirectory.PASSWORD));
+        steps.report(
+                "administrator",
+                "password of user " + name + " set; it is in " + keeping.file(SecurityDirectory.PASSWORD));
     }
 
     /// Whoever may do everything already, by the settings of any node, stays so.
@@ -86,12 +89,12 @@ final class AdminAccount {
                     .forEach(all::add);
         List<String> own = List.of("User:" + name, "User:" + certificateName());
         if (all.containsAll(own)) {
-            steps.report("administrator", "may do everything already");
+            steps.report("administrator", "is already a super user");
             return;
         }
         all.addAll(own);
         BrokerSettings.setForAll(admin, SUPER_USERS, String.join(";", all));
-        steps.report("administrator", "may do everything (" + SUPER_USERS + ")");
+        steps.report("administrator", "is now a super user (" + SUPER_USERS + ")");
     }
 
     /// As nodes read it from a certificate.
@@ -118,7 +121,9 @@ final class AdminAccount {
         keeping.write("user.py", others.python());
         keeping.write(AdministratorCommand.PROPERTIES, settings.java());
         steps.report(
-                "administrator", "can log in; the settings are in " + keeping.file(AdministratorCommand.PROPERTIES));
+                "administrator",
+                "authenticated successfully; the client properties are in "
+                        + keeping.file(AdministratorCommand.PROPERTIES));
         return settings;
     }
 
@@ -127,7 +132,7 @@ final class AdminAccount {
         try {
             properties.load(new StringReader(settings.java()));
         } catch (IOException e) {
-            throw new IllegalStateException("a text can be read", e);
+            throw new IllegalStateException("reading a string cannot fail", e);
         }
         properties.put("client.id", "chronik-cli");
         properties.put("enable.metrics.push", "false");

@@ -25,9 +25,10 @@ import picocli.CommandLine.Spec;
 /// `chronik security admit`: what a node needs to get in where nobody comes without TLS. Talks to nobody.
 @Command(
         name = "admit",
-        description =
-                "Let another node join a cluster that takes TLS only: writes a key and a certificate into its data"
-                        + " directory, before its first start.",
+        description = {
+            "Issue a certificate for a new node, so that it can join a cluster that requires TLS.",
+            "Writes the key and certificate into the node's data directory. Run it before the node's first start."
+        },
         footer = {
             "",
             "Examples:",
@@ -51,33 +52,34 @@ public final class AdmitCommand implements Callable<Integer> {
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
-    @Parameters(paramLabel = "NODE", description = "The id that the node gets, as in chronik start --node-id.")
+    @Parameters(paramLabel = "NODE", description = "The new node's ID, as in chronik start --node-id.")
     private int node;
 
     @Option(
             names = "--data-dir",
             required = true,
             paramLabel = "DIR",
-            description = "The node's data directory; copy it when the node is another machine.")
+            description = "The new node's data directory. If the node runs on another machine, copy the directory"
+                    + " there.")
     private Path dataDir = Path.of("");
 
     @Option(
             names = "--name",
             split = ",",
             paramLabel = "HOST",
-            description = "A name or address by which clients reach the node; can be repeated.")
+            description = "A host name or IP address that clients use to reach the node. Can be repeated.")
     private List<String> hosts = List.of();
 
     @Override
     public Integer call() {
         CertificateHosts.check(hosts, spec.commandLine());
-        if (node < 0) throw new ParameterException(spec.commandLine(), "a node's id is 0 or more");
+        if (node < 0) throw new ParameterException(spec.commandLine(), "the node ID must be 0 or greater");
         SecurityDirectory keeping = directory.open();
         CertificateAuthority authority = keeping.authority()
-                .orElseThrow(() -> new Failure("there is no authority in " + keeping
-                        + "; name the directory of `chronik security init` with --directory"));
+                .orElseThrow(() -> new Failure("no CA found in " + keeping
+                        + "; pass the directory that `chronik security init` created with --directory"));
         output.show(admit(authority, Instant.now()), out -> {
-            out.println("node " + node + " may join the cluster " + authority.clusterId());
+            out.println("node " + node + " can now join cluster " + authority.clusterId());
             out.println("start it with --node-id " + node + " --data-dir " + dataDir + " --join HOST:PORT, then run"
                     + " `chronik security init` again");
         });
@@ -87,8 +89,9 @@ public final class AdmitCommand implements Callable<Integer> {
     /// The certificate last: without it the node does not look at the others.
     private Result admit(CertificateAuthority authority, Instant now) {
         if (Files.exists(dataDir.resolve(NodeProperties.FILE_NAME)))
-            throw new Failure(dataDir + " is that of a node that has started already; `chronik security renew` gives"
-                    + " it another certificate");
+            throw new Failure(
+                    dataDir + " belongs to a node that has already started; use `chronik security renew` to issue a new"
+                            + " certificate for it");
         SecurityDirectory files = SecurityDirectory.in(dataDir.resolve(ClusterTls.DIRECTORY));
         KeyPair keys = files.read(ClusterTls.KEY)
                 .map(text -> Pems.pair(text, files.file(ClusterTls.KEY).toString()))

@@ -172,6 +172,6 @@ record CertificateAuthority(
 
     @Override
     public String toString() {
-        return "Authority " + certificate.getSubjectX500Principal();
+        return "CertificateAuthority " + certificate.getSubjectX500Principal();
     }
 }

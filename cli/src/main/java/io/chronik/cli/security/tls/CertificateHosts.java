@@ -45,8 +45,7 @@ final class CertificateHosts {
     static void check(Collection<String> hosts, CommandLine command) {
         for (String host : hosts)
             if (!isHost(host))
-                throw new ParameterException(
-                        command, "--name " + host + " is neither a name nor an address of a machine");
+                throw new ParameterException(command, "--name " + host + " is not a valid host name or IP address");
     }
 
     static GeneralName name(String host) {
@@ -72,7 +71,7 @@ final class CertificateHosts {
         try {
             return InetAddress.getByAddress(bytes).getHostAddress();
         } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("an address of " + bytes.length + " bytes", e);
+            throw new IllegalArgumentException("invalid IP address of " + bytes.length + " bytes", e);
         }
     }
 

@@ -53,8 +53,8 @@ final class ClusterTlsSetup implements AutoCloseable {
         this.steps = steps;
         this.now = now;
         if (!members.clusterId().matches("[\\w.~-]{1,64}"))
-            throw new Failure("the cluster's id " + members.clusterId() + " cannot stand in a certificate, which takes"
-                    + " letters, digits and . _ ~ - in it");
+            throw new Failure("the cluster ID " + members.clusterId()
+                    + " cannot be used in a certificate; it must have 1 to 64 letters, digits and . _ ~ -");
     }
 
     /// HOST:PORT of each node, as clients are told them.
@@ -79,12 +79,12 @@ final class ClusterTlsSetup implements AutoCloseable {
         Optional<CertificateAuthority> known = keeping.authority();
         known.ifPresent(authority -> {
             if (!authority.clusterId().equals(members.clusterId()))
-                throw new Failure(keeping + " belongs to the cluster " + authority.clusterId() + ", and this one is "
-                        + members.clusterId() + "; name another directory with --directory");
+                throw new Failure(keeping + " belongs to cluster " + authority.clusterId() + ", but this is cluster "
+                        + members.clusterId() + "; pass another directory with --directory");
             if (authority.certificate().getNotAfter().toInstant().isBefore(now))
-                throw new Failure("the authority in " + keeping + " has ended; remove "
-                        + keeping.file(SecurityDirectory.AUTHORITY)
-                        + " and run `chronik security init` for another one");
+                throw new Failure(
+                        "the CA in " + keeping + " has expired; delete " + keeping.file(SecurityDirectory.AUTHORITY)
+                                + " and run `chronik security init` to create a new one");
         });
         return known;
     }
@@ -92,14 +92,15 @@ final class ClusterTlsSetup implements AutoCloseable {
     CertificateAuthority authorityOrNew() {
         Optional<CertificateAuthority> known = authority();
         if (known.isPresent()) {
-            steps.report("authority", "is there: " + keeping.file(SecurityDirectory.AUTHORITY));
+            steps.report("authority", "using the existing CA: " + keeping.file(SecurityDirectory.AUTHORITY));
             return known.get();
         }
         CertificateAuthority made = CertificateAuthority.make(members.clusterId(), now);
         keeping.save(made);
         steps.report(
                 "authority",
-                "made: " + keeping.file(SecurityDirectory.AUTHORITY) + "; who has this file can let in anybody");
+                "CA created: " + keeping.file(SecurityDirectory.AUTHORITY)
+                        + "; keep this file secret, because it can issue certificates for any user");
         return made;
     }
 
@@ -107,13 +108,13 @@ final class ClusterTlsSetup implements AutoCloseable {
     void trust(CertificateAuthority authority) {
         List<X509Certificate> before = trusted();
         if (before.containsAll(authority.trusted())) {
-            steps.report("nodes", "trust the authority already");
+            steps.report("nodes", "already trust the CA");
             return;
         }
         List<X509Certificate> all = new ArrayList<>(authority.trusted());
         before.stream().filter(one -> !all.contains(one)).forEach(all::add);
         BrokerSettings.setForAll(admin, AUTHORITIES, Pems.text(all));
-        steps.report("nodes", "trust the authority");
+        steps.report("nodes", "now trust the CA");
     }
 
     /// They trust this authority, and no other.
@@ -121,9 +122,9 @@ final class ClusterTlsSetup implements AutoCloseable {
         List<X509Certificate> others = new ArrayList<>(trusted());
         others.removeAll(authority.trusted());
         BrokerSettings.setForAll(admin, AUTHORITIES, Pems.text(authority.trusted()));
-        steps.report("nodes", "trust this authority alone");
-        others.forEach(other ->
-                steps.report("", "no more: " + other.getSubjectX500Principal().getName()));
+        steps.report("nodes", "trust only the current CA");
+        others.forEach(other -> steps.report(
+                "", "no longer trusted: " + other.getSubjectX500Principal().getName()));
     }
 
     private List<X509Certificate> trusted() {
@@ -154,12 +155,12 @@ final class ClusterTlsSetup implements AutoCloseable {
             given.put(node.id(), chain.getFirst());
             steps.report(
                     "node " + node.id(),
-                    (isGood ? "has a certificate until " : "new certificate until ") + day(chain.getFirst()) + " for "
-                            + String.join(", ", hosts) + "; its key: "
+                    (isGood ? "has a certificate, valid until " : "new certificate, valid until ")
+                            + day(chain.getFirst()) + " for " + String.join(", ", hosts) + "; key fingerprint: "
                             + CertificateAuthority.fingerprint(request.key()).substring(0, FINGERPRINT_SHOWN));
         }
-        absent().forEach(node ->
-                steps.report("node " + node.id(), "is not there: repeat this when it is, or it stays outside"));
+        absent().forEach(node -> steps.report(
+                "node " + node.id(), "is offline and got no certificate; run this command again when it is back"));
     }
 
     List<Node> absent() {
@@ -169,7 +170,8 @@ final class ClusterTlsSetup implements AutoCloseable {
     /// The node makes it when it sees that there is an authority.
     private static String request(Admin admin, int node) {
         return Await.soon(
-                "node " + node + " asks for no certificate (" + REQUEST + "); does it run this version of Chronik?",
+                "node " + node + " did not publish a certificate signing request (" + REQUEST
+                        + "); check that it runs this version of Chronik",
                 () -> BrokerSettings.of(admin, node).get(REQUEST));
     }
 
@@ -204,10 +206,12 @@ final class ClusterTlsSetup implements AutoCloseable {
                             .orElseThrow(() -> new Failure(
                                     "node " + id + " has no certificate; run `chronik security init` again")));
             X509Certificate shown = Await.soon(
-                    "node " + node.id() + " does not speak TLS at " + address + " as it should; see its log",
+                    "node " + node.id() + " does not serve its certificate at " + address + "; see the node's log",
                     () -> shown(node, authority));
             boolean isOwn = shown.equals(given.get(node.id()));
-            steps.report("node " + node.id(), "speaks TLS at " + address + (isOwn ? "" : " with keys from its files"));
+            steps.report(
+                    "node " + node.id(),
+                    "serves TLS at " + address + (isOwn ? "" : " with the certificate from its own keystore"));
         }
     }
 
@@ -216,7 +220,7 @@ final class ClusterTlsSetup implements AutoCloseable {
         for (Node node : members.active()) {
             String address = node.host() + ":" + node.port();
             var _ = Await.soon(
-                    "node " + node.id() + " still takes connections without TLS at " + address + "; see its log",
+                    "node " + node.id() + " still accepts plaintext connections at " + address + "; see the node's log",
                     () -> TlsProbe.acceptsPlaintext(node.host(), node.port()) ? null : node);
         }
     }

@@ -12,14 +12,14 @@ final class DirectoryOption {
             names = {"-d", "--directory"},
             paramLabel = "DIR",
             defaultValue = AdministratorCommand.DIRECTORY,
-            description = "Where the authority and the administrator's keys are (default: ./${DEFAULT-VALUE}).")
+            description = "The directory with the CA and the administrator's keys (default: ./${DEFAULT-VALUE}).")
     private Path directory = Path.of(AdministratorCommand.DIRECTORY);
 
     @Option(
             names = "--days",
             paramLabel = "DAYS",
             defaultValue = "365",
-            description = "How long new certificates count (default: ${DEFAULT-VALUE}).")
+            description = "How many days new certificates are valid (default: ${DEFAULT-VALUE}).")
     private int days = 365;
 
     Duration life() {

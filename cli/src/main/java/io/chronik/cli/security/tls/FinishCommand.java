@@ -13,8 +13,11 @@ import picocli.CommandLine.Option;
 /// `chronik security finish`.
 @Command(
         name = "finish",
-        description = "Take TLS only, from clients, between nodes and for HTTP, after a look whether every node speaks"
-                + " it. Who still comes without it is shut out, also probes and Prometheus.",
+        description = {
+            "Require TLS for clients, between nodes and for HTTP.",
+            "First checks that every node serves TLS. Afterwards all plaintext connections are rejected,"
+                    + " including those of health probes and Prometheus."
+        },
         footer = {"", "Examples:", "  chronik security finish --dry-run", "  chronik security finish"})
 public final class FinishCommand extends AdministratorCommand {
     private record Result(String security, List<StepLog.Step> steps) {}
@@ -22,7 +25,7 @@ public final class FinishCommand extends AdministratorCommand {
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
-    @Option(names = "--dry-run", description = "Look whether it can be done, and change nothing.")
+    @Option(names = "--dry-run", description = "Run the checks without changing anything.")
     private boolean dryRun;
 
     @Override
@@ -34,8 +37,10 @@ public final class FinishCommand extends AdministratorCommand {
     protected int run(Admin admin) {
         if (!String.valueOf(connection.clientProperties().get("security.protocol"))
                 .endsWith("SSL"))
-            throw new Failure("this command comes without TLS itself, and would be shut out; name the administrator's"
-                    + " settings with --command-config, or the directory of `chronik security init` with --directory");
+            throw new Failure(
+                    "this command is connected without TLS and would lock itself out; pass the administrator's"
+                            + " client properties with --command-config, or the directory that `chronik security init`"
+                            + " created with --directory");
         StepLog steps = new StepLog(output);
         String now;
         try (ClusterTlsSetup securing =
@@ -49,18 +54,18 @@ public final class FinishCommand extends AdministratorCommand {
     /// What `chronik.security` is then.
     private String finish(ClusterTlsSetup securing, StepLog steps) {
         CertificateAuthority authority =
-                securing.authority().orElseThrow(() -> new Failure("run `chronik security init` first"));
+                securing.authority().orElseThrow(() -> new Failure("no CA found; run `chronik security init` first"));
         String before = securing.mode();
         if (before.equals(SecurityMode.OFF))
-            throw new Failure("run `chronik security init` first: chronik.security is off");
+            throw new Failure("chronik.security is off; run `chronik security init` first");
         securing.awaitServed(authority);
         if (dryRun) {
-            steps.report("security", "can be required; it is " + before);
+            steps.report("security", "ready to require TLS; currently " + before);
             return before;
         }
         if (!before.equals(SecurityMode.REQUIRED)) securing.turnOn(SecurityMode.REQUIRED);
         securing.awaitClosed();
-        steps.report("security", "required: nobody comes in without TLS, nor by http://");
+        steps.report("security", "required: plaintext connections are rejected, including http://");
         return SecurityMode.REQUIRED;
     }
 }

@@ -15,8 +15,11 @@ import picocli.CommandLine.Spec;
 /// `chronik security init`.
 @Command(
         name = "init",
-        description = "Let a running cluster take TLS on the ports that it has, besides what it takes now: makes an"
-                + " authority, the nodes' certificates and an administrator. Can be repeated at any time.",
+        description = {
+            "Enable TLS on a running cluster's existing ports.",
+            "Creates a certificate authority (CA), a certificate for each node, and an administrator. Plaintext"
+                    + " clients can still connect until you run `chronik security finish`. Safe to run again."
+        },
         footer = {
             "",
             "Examples:",
@@ -37,14 +40,14 @@ public final class InitCommand extends AdministratorCommand {
             names = "--name",
             split = ",",
             paramLabel = "HOST",
-            description = "Another name or address by which clients reach the nodes; can be repeated.")
+            description = "An additional host name or IP address that clients use to reach the nodes. Can be repeated.")
     private List<String> hosts = List.of();
 
     @Option(
             names = "--admin",
             paramLabel = "USER",
             defaultValue = "admin",
-            description = "What the administrator is called (default: ${DEFAULT-VALUE}).")
+            description = "The administrator's user name (default: ${DEFAULT-VALUE}).")
     private String administrator = "admin";
 
     @Override
@@ -52,7 +55,8 @@ public final class InitCommand extends AdministratorCommand {
         CertificateHosts.check(hosts, spec.commandLine());
         if (!administrator.matches("[\\w.@-]{1,64}"))
             throw new ParameterException(
-                    spec.commandLine(), "--admin " + administrator + " may have letters, digits and . _ - @ only");
+                    spec.commandLine(),
+                    "--admin " + administrator + " is not a valid user name; use 1 to 64 letters, digits and . _ - @");
         directory.logIn(connection);
     }
 
@@ -83,7 +87,10 @@ public final class InitCommand extends AdministratorCommand {
         }
         steps.report(
                 "security",
-                mode + (mode.equals(SecurityMode.OPTIONAL) ? ": clients come by TLS, or without as before" : ""));
+                mode
+                        + (mode.equals(SecurityMode.OPTIONAL)
+                                ? ": TLS is enabled, and plaintext clients can still connect"
+                                : ""));
         securing.awaitServed(authority);
         ClientSettings settings = own.open(securing.bootstrap());
         return new Result(keeping.toString(), mode, steps.done(), settings);
@@ -102,11 +109,13 @@ public final class InitCommand extends AdministratorCommand {
             out.println("# Python (confluent-kafka): " + keeping.file("admin.py"));
             out.print(settings.python());
             out.println();
-            out.println("Others need a name and a password (chronik security user set NAME), the file "
+            out.println("Other clients need a user and password (chronik security user set NAME), the CA certificate "
                     + keeping.file(SecurityDirectory.TRUSTED));
-            out.println("and settings as in " + keeping.file("user.properties") + ", user.conf or user.py.");
+            out.println("and client properties like those in " + keeping.file("user.properties")
+                    + ", user.conf or user.py.");
             if (result.security.equals(SecurityMode.OPTIONAL))
-                out.println("When all clients come by TLS, probes and Prometheus by https://: chronik security finish");
+                out.println("Once all clients use TLS, and health probes and Prometheus use https://, run: chronik"
+                        + " security finish");
         });
     }
 }

@@ -32,7 +32,7 @@ record NodeCertificateRequest(PublicKey key, List<String> hosts) {
 
     /// Fails for a request of another node, and for one whose sender does not have the key.
     static NodeCertificateRequest read(String text, String clusterId, int node) {
-        String what = "the request of node " + node;
+        String what = "the certificate request of node " + node;
         try {
             var request = new PKCS10CertificationRequest(Pems.certificateRequest(text, what));
             PublicKey key = new JcaPKCS10CertificationRequest(request).getPublicKey();

@@ -16,13 +16,17 @@ import picocli.CommandLine.Spec;
 /// `chronik security renew`.
 @Command(
         name = "renew",
-        description = "Give the nodes and the administrator new certificates. Connections go on.",
+        aliases = "rotate",
+        description = {
+            "Rotate the certificates of the nodes and the administrator.",
+            "Open connections are not interrupted."
+        },
         footer = {
             "",
             "Examples:",
             "  chronik security renew",
-            "  chronik security renew --authority     another authority; clients may still trust the old one",
-            "  chronik security renew --retire        when all clients have the new authority.pem",
+            "  chronik security renew --authority     also rotate the CA; the old one stays trusted",
+            "  chronik security renew --retire        once all clients have the new authority.pem",
         })
 public final class RenewCommand extends AdministratorCommand {
     private record Result(String directory, List<StepLog.Step> steps) {}
@@ -34,10 +38,13 @@ public final class RenewCommand extends AdministratorCommand {
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
-    @Option(names = "--authority", description = "Make another authority, too. The old one is trusted until --retire.")
+    @Option(
+            names = {"--authority", "--ca"},
+            description =
+                    "Also create a new certificate authority (CA). The old CA stays trusted until you use --retire.")
     private boolean newAuthority;
 
-    @Option(names = "--retire", description = "Trust this directory's present authority only, and none before it.")
+    @Option(names = "--retire", description = "Stop trusting all CAs except the current one in this directory.")
     private boolean retire;
 
     @Override
@@ -45,7 +52,8 @@ public final class RenewCommand extends AdministratorCommand {
         if (newAuthority && retire)
             throw new ParameterException(
                     spec.commandLine(),
-                    "first --authority; then, when all clients have the new authority.pem, --retire");
+                    "--authority and --retire cannot be combined; run --authority first, and --retire"
+                            + " once all clients have the new authority.pem");
         directory.logIn(connection);
     }
 
@@ -64,8 +72,8 @@ public final class RenewCommand extends AdministratorCommand {
     private void renew(ClusterTlsSetup securing, SecurityDirectory keeping, StepLog steps, Instant now) {
         CertificateAuthority authority = next(
                 securing.authority()
-                        .orElseThrow(() -> new Failure("there is no authority in " + keeping
-                                + "; name its directory with --directory, or run `chronik security init`")),
+                        .orElseThrow(() -> new Failure("no CA found in " + keeping
+                                + "; pass its directory with --directory, or run `chronik security init`")),
                 securing,
                 keeping,
                 steps,
@@ -98,14 +106,15 @@ public final class RenewCommand extends AdministratorCommand {
             keeping.save(next);
             steps.report(
                     "authority",
-                    "new: " + keeping.file(SecurityDirectory.AUTHORITY) + "; the old one is still trusted");
+                    "new CA created: " + keeping.file(SecurityDirectory.AUTHORITY) + "; the old CA is still trusted");
             return next;
         }
         if (!retire) return present;
         List<Node> absent = securing.absent();
         if (!absent.isEmpty())
-            throw new Failure("node " + absent.getFirst().id() + " is not there, and would be shut out with its old"
-                    + " certificate; start it first, or remove it with `chronik node remove`");
+            throw new Failure("node " + absent.getFirst().id()
+                    + " is offline, and its old certificate would be rejected; start it first, or decommission it"
+                    + " with `chronik node remove`");
         return present.alone();
     }
 

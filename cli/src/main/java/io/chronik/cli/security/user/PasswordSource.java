@@ -20,11 +20,11 @@ final class PasswordSource {
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description =
-                    "The file whose first line is the password; - is standard input. Without it, a terminal asks.")
+            description = "Read the password from the first line of this file, or from standard input with -."
+                    + " By default the command prompts for it.")
     private @Nullable Path file;
 
-    @Option(names = "--generate", description = "Make a password and print it, this once.")
+    @Option(names = "--generate", description = "Generate a random password and print it once.")
     private boolean generate;
 
     boolean isGenerated() {
@@ -67,11 +67,12 @@ final class PasswordSource {
     private static String typed(String user) {
         Console console = System.console();
         if (console == null || !console.isTerminal())
-            throw new Failure("there is no terminal to ask for the password; give --password-file FILE or --generate");
-        char[] first = console.readPassword("Password of %s: ", user);
-        char[] second = console.readPassword("Once more: ");
-        if (first == null || second == null) throw new Failure("no password was typed");
-        if (!Arrays.equals(first, second)) throw new Failure("the two passwords differ");
+            throw new Failure(
+                    "cannot prompt for the password without a terminal; use --password-file FILE or --generate");
+        char[] first = console.readPassword("Password for %s: ", user);
+        char[] second = console.readPassword("Repeat the password: ");
+        if (first == null || second == null) throw new Failure("no password was entered");
+        if (!Arrays.equals(first, second)) throw new Failure("the passwords do not match");
         return new String(first);
     }
 }

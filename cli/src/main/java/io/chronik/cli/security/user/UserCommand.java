@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik security user`.
 @Command(
         name = "user",
-        description = "List, set and delete users who log in with a password.",
+        description = "Manage SCRAM users, who authenticate with a password.",
         footer = {
             "",
             "Examples:",

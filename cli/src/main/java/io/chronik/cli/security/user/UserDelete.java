@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = "rm",
-        description = "Delete users. Who is connected loses access within seconds.",
+        description = {"Delete users.", "Their open connections lose access within seconds."},
         footer = {"", "Examples:", "  chronik security user delete ann bob"})
 final class UserDelete extends AdministratorCommand {
-    @Parameters(paramLabel = "USER", arity = "1..*", description = "The names.")
+    @Parameters(paramLabel = "USER", arity = "1..*", description = "User names.")
     private List<String> users = List.of();
 
     @Override
@@ -37,7 +37,8 @@ final class UserDelete extends AdministratorCommand {
                 results.await(user, CompletableFuture.completedFuture(null), "ok");
             if (rules.policy().acls().stream()
                     .anyMatch(acl -> acl.entry().principal().equals("User:" + user)))
-                output.warn("rules are still about " + user + ", and count for whoever comes by that name: remove"
+                output.warn("user " + user
+                        + " still has ACLs, which apply to any client that authenticates with that name; remove"
                         + " them with `chronik security acl remove " + user + "`");
         }
         return results.show(output);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         aliases = "ls",
-        description = "List the users who log in with a password, and how many rules are about each.",
+        description = "List SCRAM users and the number of ACLs for each.",
         footer = {"", "Examples:", "  chronik security user list", "  chronik security user list -o json"})
 final class UserList extends AdministratorCommand {
     private record Row(String user, List<String> mechanisms, boolean superUser, long rules) {}
@@ -32,7 +32,7 @@ final class UserList extends AdministratorCommand {
             rows.forEach(row -> table.row(
                     row.user,
                     String.join(",", row.mechanisms),
-                    row.superUser ? "may do everything (super.users)" : row.rules));
+                    row.superUser ? "full access (super.users)" : row.rules));
             table.print(out);
         });
         return 0;

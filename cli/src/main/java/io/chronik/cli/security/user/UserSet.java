@@ -18,12 +18,12 @@ import picocli.CommandLine.Spec;
 /// `chronik security user set`.
 @Command(
         name = "set",
-        description = "Make a user, or give one another password. The old one counts no more.",
+        description = {"Create a user or change a password.", "The old password stops working."},
         footer = {
             "",
             "Examples:",
-            "  chronik security user set ann                           asks for the password",
-            "  chronik security user set ann --generate                prints one",
+            "  chronik security user set ann                           prompt for the password",
+            "  chronik security user set ann --generate                print a random password",
             "  chronik security user set ann --password-file secret",
             "  pass ann | chronik security user set ann",
         })
@@ -51,7 +51,7 @@ final class UserSet extends AdministratorCommand {
     @SuppressWarnings("NullAway.Init")
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "USER", description = "The name.")
+    @Parameters(paramLabel = "USER", description = "The user name.")
     private String user = "";
 
     @Mixin
@@ -61,14 +61,14 @@ final class UserSet extends AdministratorCommand {
             names = "--mechanism",
             split = ",",
             paramLabel = "SCRAM-SHA-256|SCRAM-SHA-512",
-            description = "How the user can log in (default: both).")
+            description = "The SASL mechanisms to create credentials for (default: both).")
     private List<Mechanism> mechanisms = List.of(Mechanism.values());
 
     @Override
     protected void checkUsage() {
-        if (user.isBlank()) throw new ParameterException(spec.commandLine(), "the name of the user is empty");
+        if (user.isBlank()) throw new ParameterException(spec.commandLine(), "the user name is empty");
         if (source.isContradictory())
-            throw new ParameterException(spec.commandLine(), "--generate makes a password, --password-file has one");
+            throw new ParameterException(spec.commandLine(), "use either --generate or --password-file, not both");
     }
 
     @Override
@@ -79,7 +79,8 @@ final class UserSet extends AdministratorCommand {
                 mechanisms.stream().distinct().map(each -> each.kafka).toList();
         UserAdmin.replace(admin, user, wanted, password);
         if (!user.matches("\\p{ASCII}*"))
-            output.warn(user + " can log in by PLAIN only, behind TLS: SCRAM takes names in ASCII");
+            output.warn(
+                    user + " can only authenticate with SASL/PLAIN over TLS, because SCRAM requires ASCII user names");
         Done done = new Done(
                 user,
                 wanted.stream().map(ScramMechanism::mechanismName).toList(),

@@ -47,10 +47,10 @@ class AclSyntaxTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        orders    | orders is no resource: write KIND:NAME, as in topic:orders, with cluster, delegation-token, group,
-        topic:    | topic: has no name: write topic:NAME
-        topic     | topic has no name: write topic:NAME
-        cluster:a | there is one cluster: write cluster, without a name
+        orders    | orders is not a resource; use TYPE:NAME, for example topic:orders, where TYPE is one of cluster,
+        topic:    | topic: has no name; use topic:NAME
+        topic     | topic has no name; use topic:NAME
+        cluster:a | the cluster resource has no name; use just cluster
         """)
     void whatIsNoResourceIsExplained(String written, String message) {
         assertThatThrownBy(() -> AclSyntax.target(written)).hasMessageStartingWith(message);
@@ -59,11 +59,11 @@ class AclSyntaxTest {
     @Test
     void anOperationThatNobodyAsksForIsRefused() {
         assertThatThrownBy(() -> AclSyntax.requireFit(AclOperation.WRITE, AclSyntax.target("group:a")))
-                .hasMessageStartingWith("nobody can write a group; there is alter-configs, delete");
+                .hasMessageStartingWith(
+                        "the operation write does not apply to a group; choose one of: alter-configs, delete");
         assertThatCode(() -> AclSyntax.requireFit(AclOperation.ALL, AclSyntax.target("group:a")))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> AclSyntax.operation("reed"))
-                .hasMessage("there is no operation reed; did you mean read?");
-        assertThatThrownBy(() -> AclSyntax.operation("any")).hasMessageStartingWith("there is no operation any");
+        assertThatThrownBy(() -> AclSyntax.operation("reed")).hasMessage("unknown operation reed; did you mean read?");
+        assertThatThrownBy(() -> AclSyntax.operation("any")).hasMessageStartingWith("unknown operation any");
     }
 }

@@ -67,10 +67,11 @@ class SecurityChecksTest {
                                 "chronik.http.listener",
                                 "10.0.0.1:8080")))
                 .startsWith(
-                        "open anybody who reaches a port may do everything: no rule counts yet > chronik security init",
-                        "open node 1 takes connections without TLS at 10.0.0.1:9094 (IN) > chronik security init",
-                        "open node 1 shows its metrics without TLS at 10.0.0.1:8080 > chronik security init",
-                        "note node 1 takes connections without TLS at 127.0.0.1:9092 (PLAINTEXT), from its own machine"
+                        "open authorization is disabled: any client that can reach a port has full access"
+                                + " > chronik security init",
+                        "open node 1 accepts plaintext connections at 10.0.0.1:9094 (IN) > chronik security init",
+                        "open node 1 serves metrics without TLS at 10.0.0.1:8080 > chronik security init",
+                        "note node 1 accepts plaintext connections at 127.0.0.1:9092 (PLAINTEXT), from localhost"
                                 + " only > chronik security init")
                 .noneMatch(line -> line.contains("OUT"));
         assertThat(found(
@@ -90,7 +91,7 @@ class SecurityChecksTest {
         assertThat(found(
                         new AuthorizationState("required", true, false, new AclPolicy(acls, Set.of(), false)),
                         settings))
-                .containsExactly("note a rule matches nothing that there is: ALLOW User:idle READ on LITERAL TOPIC"
+                .containsExactly("note an ACL matches no existing resource: ALLOW User:idle READ on LITERAL TOPIC"
                         + " orders from * > chronik security acl remove User:idle read topic:orders");
 
         // Given rules for everybody
@@ -105,16 +106,16 @@ class SecurityChecksTest {
                                 new AclPolicy(wide, Set.of("User:ANONYMOUS", "User:ann"), true)),
                         settings))
                 .contains(
-                        "open a rule is for everybody who can connect: ALLOW User:* READ on LITERAL TOPIC orders-eu"
+                        "open an ACL allows every client that can connect: ALLOW User:* READ on LITERAL TOPIC orders-eu"
                                 + " from * > chronik security acl remove 'User:*' read topic:orders-eu",
-                        "note a rule matches nothing that there is: DENY User:* READ on PREFIXED TOPIC it's from *"
+                        "note an ACL matches no existing resource: DENY User:* READ on PREFIXED TOPIC it's from *"
                                 + " > chronik security acl remove 'User:*' read 'topic:it'\\''s' --pattern prefixed"
                                 + " --deny",
-                        "note may do everything: User:ANONYMOUS, User:ann > -")
-                .anyMatch(line -> line.startsWith("open everybody may use what no rule is about"))
-                .anyMatch(line -> line.startsWith("open whoever comes without a name may do everything")
+                        "note super users have full access: User:ANONYMOUS, User:ann > -")
+                .anyMatch(line -> line.startsWith("open all users can access resources that have no ACL"))
+                .anyMatch(line -> line.startsWith("open unauthenticated clients have full access")
                         && line.contains("super.users=[User:ann]"))
-                .anyMatch(line -> line.startsWith("note no rule is about the user idle"));
+                .anyMatch(line -> line.startsWith("note user idle has no ACLs"));
     }
 
     @Test
@@ -160,17 +161,16 @@ class SecurityChecksTest {
         // Then
         assertThat(found(rules, ours, Optional.of(later), List.of(late))).isEmpty();
         assertThat(found(rules, ours, Optional.of(soon), List.of(late)))
-                .containsExactly("ending the certificate of node 1 ends on 2030-01-30 > chronik security renew");
+                .containsExactly("ending the certificate of node 1 expires on 2030-01-30 > chronik security renew");
         assertThat(found(rules, Map.of(), Optional.of(soon), List.of(late)))
                 .singleElement()
                 .asString()
-                .endsWith("> put a new one into the file of ssl.keystore.location");
+                .endsWith("> replace the certificate in the file that ssl.keystore.location names");
         assertThat(found(rules, ours, Optional.of(later), List.of(later, late)))
                 .hasSize(2)
                 .first()
-                .isEqualTo("ending the authority that signs certificates ends on 2030-02-01 > chronik security renew"
-                        + " --authority");
+                .isEqualTo("ending the CA certificate expires on 2030-02-01 > chronik security renew" + " --authority");
         assertThat(found(rules, ours, Optional.empty(), List.of(late)))
-                .containsExactly("open node 1 speaks no TLS: it has no certificate > chronik security init");
+                .containsExactly("open node 1 does not use TLS: it has no certificate > chronik security init");
     }
 }

@@ -133,11 +133,11 @@ class CertificateAuthorityTest {
                 .doesNotThrowAnyException();
         assertThatThrownBy(() -> NodeCertificateRequest.read(request(own, other, right), CLUSTER, 1))
                 .isInstanceOf(Failure.class)
-                .hasMessage("the request of node 1 is not signed with its own key");
+                .hasMessage("the certificate request of node 1 is not signed with its own key");
         assertThatThrownBy(() -> NodeCertificateRequest.read(request(own, own, right), CLUSTER, 2))
-                .hasMessage("the request of node 2 is not for chronik://" + CLUSTER + "/node/2");
+                .hasMessage("the certificate request of node 2 is not for chronik://" + CLUSTER + "/node/2");
         assertThatThrownBy(() -> NodeCertificateRequest.read("nothing", CLUSTER, 2))
-                .hasMessage("the request of node 2 is not a certificate signing request in PEM format");
+                .hasMessage("the certificate request of node 2 is not a certificate signing request in PEM format");
         String damaged = request(own, own, right).replaceFirst("[A-Za-z]{20}", "!!!!");
         assertThatThrownBy(() -> NodeCertificateRequest.read(damaged, CLUSTER, 1))
                 .isInstanceOf(Failure.class);

@@ -102,15 +102,15 @@ class TlsFailuresTest {
     void theNodesCertificateIsNotGood() throws Exception {
         try (Server server = new Server(CertificateHosts.all(), now, false)) {
             assertThat(complaint(server.address(), CertificateAuthority.make("c", now)))
-                    .contains("is not from an authority that this client trusts", "authority.pem");
+                    .contains("is not signed by a CA that this client trusts", "authority.pem");
         }
         try (Server server = new Server(List.of("other.example"), now, false)) {
             assertThat(complaint(server.address(), authority))
-                    .contains("is for other names than the one that was connected to", "127.0.0.1");
+                    .contains("does not match the host name that this client connected to", "127.0.0.1");
         }
         try (Server server = new Server(CertificateHosts.all(), now.minus(Duration.ofDays(20)), false)) {
             assertThat(complaint(server.address(), authority))
-                    .contains("the node's certificate has ended: `chronik security renew` makes a new one");
+                    .contains("the node's certificate has expired; rotate it with `chronik security renew`");
         }
     }
 
@@ -122,7 +122,7 @@ class TlsFailuresTest {
         try (Server server = new Server(CertificateHosts.all(), now, true)) {
             for (String[] settings : new String[][] {{}, {"ssl.keystore.type=PEM", "ssl.keystore.location=" + foreign}})
                 assertThat(complaint(server.address(), authority, settings))
-                        .contains("the node wants to see a certificate of this client, from an authority that");
+                        .contains("the node requires a client certificate signed by a CA that");
         }
     }
 
@@ -131,7 +131,7 @@ class TlsFailuresTest {
         try (ServerSocket plain = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofPlatform().daemon().start(() -> closeAll(plain));
             assertThat(complaint("127.0.0.1:" + plain.getLocalPort(), authority))
-                    .contains("there is no TLS at 127.0.0.1:" + plain.getLocalPort());
+                    .contains("127.0.0.1:" + plain.getLocalPort() + " does not use TLS");
         }
     }
 
@@ -142,7 +142,8 @@ class TlsFailuresTest {
             Chronik.commandLine("topic")
                     .setErr(new PrintWriter(err))
                     .execute("topic", "list", "-b", server.address(), "--timeout", "1");
-            assertThat(err.toString()).startsWith("chronik: " + server.address() + " takes TLS only; name the file");
+            assertThat(err.toString())
+                    .startsWith("chronik: " + server.address() + " requires TLS; set security.protocol");
         }
     }
 

@@ -99,11 +99,11 @@ class WrongProtocolTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        SSL            | PLAINTEXT      | takes TLS only
-        MUTUAL         | PLAINTEXT      | takes TLS only
-        SASL_SSL       | SASL_PLAINTEXT | takes TLS only
-        PLAINTEXT      | SSL            | there is no TLS at
-        SASL_PLAINTEXT | SASL_SSL       | there is no TLS at
+        SSL            | PLAINTEXT      | requires TLS
+        MUTUAL         | PLAINTEXT      | requires TLS
+        SASL_SSL       | SASL_PLAINTEXT | requires TLS
+        PLAINTEXT      | SSL            | does not use TLS
+        SASL_PLAINTEXT | SASL_SSL       | does not use TLS
         SASL_PLAINTEXT | PLAINTEXT      | requires SASL authentication (SCRAM-SHA-256, SCRAM-SHA-512); set security.protocol=SASL_PLAINTEXT
         SASL_SSL       | SSL            | set security.protocol=SASL_SSL
         """)
