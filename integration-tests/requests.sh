@@ -20,22 +20,16 @@ case ${1:-} in
     exit 2
     ;;
 esac
-java=$(../chronik --java-home)/bin/java
+# shellcheck source=integration-tests/kafka.sh
+source ./kafka.sh
 classpath=target/test-classes:$(cat target/test.classpath)
 
 record() {
   local scripts=src/test/resources/io/chronik/it/responses port=${KAFKA_PORT:-19492} settings
   mapfile -t settings < <(grep -v '^#' "$scripts/broker.properties")
-  dir=$(mktemp -d)
-  ./authorization.sh kafka "$port" "$dir" "${settings[@]}" \
+  start_kafka "$port" "${settings[@]}" \
     "listeners=PLAINTEXT://127.0.0.1:$port,CONTROLLER://127.0.0.1:$((port + 1)),SASL_PLAINTEXT://127.0.0.1:$((port + 2))" \
-    listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT >"$dir/log" 2>&1 &
-  broker=$!
-  trap 'kill "$broker" 2>/dev/null || true; wait "$broker" 2>/dev/null || true; rm -rf "$dir"' EXIT
-  until (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do
-    kill -0 "$broker" || { tail -n 20 "$dir/log" >&2; exit 1; }
-    sleep 0.2
-  done
+    listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT
   # shellcheck disable=SC2086
   "$java" -Xmx512m --enable-native-access=ALL-UNNAMED ${IT_OPTS:-} -cp "$classpath" io.chronik.it.responses.RecordCommand \
     "$port" "$((port + 2))" "$scripts" "$@"
