@@ -36,7 +36,7 @@ class InternalListenerWarningTest {
     }
 
     @Test
-    void saysOnceThatRulesDoNotBindWhoPassesForANode() {
+    void warnsOnceThatAclsDoNotApplyOnTheInternalListener() {
         listener.onImage(CHANGE);
         assertThat(lines.list).isEmpty();
         rulesCount.set(true);
@@ -46,7 +46,7 @@ class InternalListenerWarningTest {
     }
 
     @Test
-    void saysNothingWhereNodesProveWhoTheyAre() {
+    void doesNotWarnWhenNodesNeedACertificate() {
         rulesCount.set(true);
         proven.set(true);
         listener.onImage(CHANGE);

@@ -53,7 +53,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// What rights cost a Produce request, before its handler: with no rules that count, and with a thousand.
+/// What authorization adds to a Produce request: when it is disabled, and with a thousand ACLs.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -64,7 +64,7 @@ public class AuthorizationBenchmark {
     private static final short VERSION = 12;
 
     @Param({"-1", "1000"})
-    public int rules;
+    public int aclCount;
 
     private RequestAuthorizer authorizer = authorizer(-1);
     private final ClientRequest request = new Produce();
@@ -72,7 +72,7 @@ public class AuthorizationBenchmark {
 
     @Setup
     public void setUp() {
-        authorizer = authorizer(rules);
+        authorizer = authorizer(aclCount);
     }
 
     private static RequestAuthorizer authorizer(int count) {

@@ -17,7 +17,7 @@ public final class ClientQuotas implements ImageListener {
     private static final double NS = 1e9;
     private static final long NO_BOUND_NS = TimeUnit.DAYS.toNanos(1);
 
-    private final TokenBuckets<QuotaTable.Holder> spent = new TokenBuckets<>();
+    private final TokenBuckets<QuotaTable.Holder> buckets = new TokenBuckets<>();
     private final LongSupplier clockNs;
     private final ThrottleMeter meter;
     private final long burstNs;
@@ -37,8 +37,9 @@ public final class ClientQuotas implements ImageListener {
     }
 
     /// Applies quotas to the requests that pass authentication.
-    public ConnectionAuthenticator after(ConnectionAuthenticator login) {
-        return (connection, requests) -> login.wrap(connection, new ThrottlingHandler(this, connection, requests));
+    public ConnectionAuthenticator after(ConnectionAuthenticator authentication) {
+        return (connection, requests) ->
+                authentication.wrap(connection, new ThrottlingHandler(this, connection, requests));
     }
 
     /// Returns the same instance until a quota changes.
@@ -56,7 +57,7 @@ public final class ClientQuotas implements ImageListener {
         long costNs = (long) Math.min((double) NO_BOUND_NS, amount / quota.perSecond() * NS);
         // Request-time throttling is capped at one window, so that a consumer's heartbeats still get through.
         long boundNs = ofTime ? windowNs : NO_BOUND_NS;
-        long waitNs = spent.take(quota.holder(), costNs, burstNs, boundNs, nowNs());
+        long waitNs = buckets.take(quota.holder(), costNs, burstNs, boundNs, nowNs());
         if (waitNs <= 0) return 0;
         meter.onThrottled(quota.holder().kind());
         return TimeUnit.NANOSECONDS.toMillis(waitNs) + 1;

@@ -25,15 +25,15 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 public final class ConnectionQuotas implements ImageListener {
     private static final String RATE = "max.connection.creation.rate";
     private static final String MAX = "max.connections";
-    private static final int NONE = Integer.MAX_VALUE;
+    private static final int UNLIMITED_RATE = Integer.MAX_VALUE;
     private static final double NS = 1e9;
 
     /// The rates by IP address. `usual` is the default for all other addresses.
     private record AddressRates(Map<InetAddress, Double> rates, double usual) {
-        static final AddressRates UNLIMITED = new AddressRates(Map.of(), NONE);
+        static final AddressRates UNLIMITED = new AddressRates(Map.of(), UNLIMITED_RATE);
 
         boolean isAny() {
-            return usual < NONE || !rates.isEmpty();
+            return usual < UNLIMITED_RATE || !rates.isEmpty();
         }
 
         double of(InetAddress peer) {
@@ -41,14 +41,14 @@ public final class ConnectionQuotas implements ImageListener {
         }
     }
 
-    private final TokenBuckets<Object> spent = new TokenBuckets<>();
+    private final TokenBuckets<Object> buckets = new TokenBuckets<>();
     private final NodeSettings settings;
     private final ConfigResource self;
     private final LongSupplier clockNs;
     private final long windowNs;
     private final long burstNs;
-    private volatile int ofNode;
-    private volatile AddressRates ofAddresses = AddressRates.UNLIMITED;
+    private volatile int nodeRate;
+    private volatile AddressRates addressRates = AddressRates.UNLIMITED;
 
     public ConnectionQuotas(NodeSettings settings, LongSupplier clockNs) {
         this.settings = settings;
@@ -56,23 +56,23 @@ public final class ConnectionQuotas implements ImageListener {
         this.clockNs = clockNs;
         this.windowNs = SECONDS.toNanos(settings.number("quota.window.size.seconds"));
         this.burstNs = windowNs * Math.max(1, settings.number("quota.window.num") - 1);
-        this.ofNode = settings.number(RATE);
+        this.nodeRate = settings.number(RATE);
     }
 
     @Override
     public void onImage(ImageDelta delta) {
         ClusterImage now = delta.after();
-        if (delta.security()) ofAddresses = addresses(now);
+        if (delta.security()) addressRates = addresses(now);
         if (delta.configs().contains(ClusterImage.ALL_NODES) || delta.configs().contains(self)) {
             String set = now.configOf(self)
                     .getOrDefault(RATE, now.configOf(ClusterImage.ALL_NODES).get(RATE));
-            ofNode = set == null ? settings.number(RATE) : Integer.parseInt(set.strip());
+            nodeRate = set == null ? settings.number(RATE) : Integer.parseInt(set.strip());
         }
     }
 
     private static AddressRates addresses(ClusterImage image) {
         Map<InetAddress, Double> rates = new HashMap<>();
-        double[] usual = {NONE};
+        double[] usual = {UNLIMITED_RATE};
         image.security().quotas().forEach((entity, values) -> {
             Double rate = values.get(QuotaKind.CONNECTION.key());
             if (rate == null) return;
@@ -91,18 +91,19 @@ public final class ConnectionQuotas implements ImageListener {
 
     private int number(String ofListener) {
         String set = settings.set().get(ofListener);
-        return set == null ? NONE : Integer.parseInt(set.strip());
+        return set == null ? UNLIMITED_RATE : Integer.parseInt(set.strip());
     }
 
     /// Charges one connection, and returns how long to delay the next one. As in Kafka, that is at most one window.
     private long take(Object holder, double perSecond) {
-        if (perSecond >= NONE) return 0;
-        long waitNs = spent.take(holder, (long) (NS / perSecond), burstNs, windowNs, clockNs.getAsLong());
+        if (perSecond >= UNLIMITED_RATE) return 0;
+        long waitNs = buckets.take(holder, (long) (NS / perSecond), burstNs, windowNs, clockNs.getAsLong());
         return waitNs <= 0 ? 0 : NANOSECONDS.toMillis(waitNs) + 1;
     }
 
     private boolean isTooFast(InetAddress peer, double perSecond) {
-        return perSecond < NONE && spent.waitNs(peer, burstNs - (long) (NS / perSecond), clockNs.getAsLong()) > 0;
+        return perSecond < UNLIMITED_RATE
+                && buckets.waitNs(peer, burstNs - (long) (NS / perSecond), clockNs.getAsLong()) > 0;
     }
 
     private final class ListenerQuota implements ConnectionAdmission {
@@ -120,14 +121,14 @@ public final class ConnectionQuotas implements ImageListener {
         @Override
         public Result enter(InetAddress peer) {
             if (open.incrementAndGet() > max) return new Result(false, 0);
-            AddressRates limits = ofAddresses;
+            AddressRates limits = addressRates;
             if (limits.isAny()) {
                 double ofPeer = limits.of(peer);
                 if (isTooFast(peer, ofPeer)) return new Result(false, NANOSECONDS.toMillis(windowNs));
                 take(peer, ofPeer);
             }
-            if (ofNode == NONE && rate == NONE) return Result.WELCOME;
-            return new Result(true, Math.max(take(ConnectionQuotas.this, ofNode), take(name, rate)));
+            if (nodeRate == UNLIMITED_RATE && rate == UNLIMITED_RATE) return Result.WELCOME;
+            return new Result(true, Math.max(take(ConnectionQuotas.this, nodeRate), take(name, rate)));
         }
 
         @Override

@@ -15,7 +15,7 @@ final class MeteredRequest extends DelegatingRequest {
     private static final long HANDLING = -1;
 
     private final ConnectionControl connection;
-    private final ClientQuotas limits;
+    private final ClientQuotas clientQuotas;
     private final Quotas quotas;
     /// The time spent on the event loop, or [#HANDLING] while the handler is still running there.
     private volatile long spentNs = HANDLING;
@@ -24,15 +24,15 @@ final class MeteredRequest extends DelegatingRequest {
     /// When the current work off the event loop started; 0 if there is none.
     private volatile long offLoopSinceNs;
 
-    MeteredRequest(ClientRequest request, ConnectionControl connection, ClientQuotas limits, Quotas quotas) {
+    MeteredRequest(ClientRequest request, ConnectionControl connection, ClientQuotas clientQuotas, Quotas quotas) {
         super(request);
         this.connection = connection;
-        this.limits = limits;
+        this.clientQuotas = clientQuotas;
         this.quotas = quotas;
     }
 
     void onHandled() {
-        if (quotas.time() != null) spentNs = limits.nowNs() - receivedNs();
+        if (quotas.time() != null) spentNs = clientQuotas.nowNs() - receivedNs();
     }
 
     @Override
@@ -42,11 +42,11 @@ final class MeteredRequest extends DelegatingRequest {
                 work.run();
                 return;
             }
-            long sinceNs = limits.nowNs();
+            long sinceNs = clientQuotas.nowNs();
             offLoopSinceNs = sinceNs;
             work.run();
             offLoopSinceNs = 0;
-            offLoopNs.addAndGet(limits.nowNs() - sinceNs);
+            offLoopNs.addAndGet(clientQuotas.nowNs() - sinceNs);
         });
     }
 
@@ -74,24 +74,24 @@ final class MeteredRequest extends DelegatingRequest {
                     .flatMap(topic -> topic.partitions().stream())
                     .mapToLong(FetchResponse::recordsSize)
                     .sum();
-            return limits.take(quotas.fetch(), (double) bytes);
+            return clientQuotas.take(quotas.fetch(), (double) bytes);
         }
         return waitForProduced();
     }
 
     private long waitForProduced() {
         return quotas.produce() != null && body() instanceof ProduceRequest
-                ? limits.take(quotas.produce(), bytes())
+                ? clientQuotas.take(quotas.produce(), bytes())
                 : 0;
     }
 
     /// `request_percentage` is in percent of one thread's time, so 10 ms cost one unit.
     private long waitForTime() {
         if (quotas.time() == null) return 0;
-        long ns = spentNs == HANDLING ? limits.nowNs() - receivedNs() : spentNs;
+        long ns = spentNs == HANDLING ? clientQuotas.nowNs() - receivedNs() : spentNs;
         long sinceNs = offLoopSinceNs;
-        ns += offLoopNs.get() + (sinceNs == 0 ? 0 : limits.nowNs() - sinceNs);
-        return limits.take(quotas.time(), ns / 1e7);
+        ns += offLoopNs.get() + (sinceNs == 0 ? 0 : clientQuotas.nowNs() - sinceNs);
+        return clientQuotas.take(quotas.time(), ns / 1e7);
     }
 
     @Override

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies the client quotas to the requests of one connection. Runs on the connection's event loop.
 final class ThrottlingHandler implements RequestHandler {
-    private final ClientQuotas limits;
+    private final ClientQuotas clientQuotas;
     private final ConnectionControl connection;
     private final RequestHandler requests;
-    private Quotas known = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);
+    private Quotas cached = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);
 
     /// The quotas that apply to a client, cached until the table, the principal or the client id changes.
     record Quotas(
@@ -39,8 +39,8 @@ final class ThrottlingHandler implements RequestHandler {
         }
     }
 
-    ThrottlingHandler(ClientQuotas limits, ConnectionControl connection, RequestHandler requests) {
-        this.limits = limits;
+    ThrottlingHandler(ClientQuotas clientQuotas, ConnectionControl connection, RequestHandler requests) {
+        this.clientQuotas = clientQuotas;
         this.connection = connection;
         this.requests = requests;
     }
@@ -62,33 +62,33 @@ final class ThrottlingHandler implements RequestHandler {
 
     @Override
     public void handle(ClientRequest request) {
-        if (limits.table() == QuotaTable.EMPTY) {
+        if (clientQuotas.table() == QuotaTable.EMPTY) {
             requests.handle(request);
             return;
         }
         Quotas quotas = quotas(request);
-        MeteredRequest limited = new MeteredRequest(request, connection, limits, quotas);
+        MeteredRequest metered = new MeteredRequest(request, connection, clientQuotas, quotas);
         if (quotas.fetch() != null && request.body() instanceof FetchRequest fetch) bound(fetch.data(), quotas.fetch());
-        requests.handle(limited);
-        limited.onHandled();
+        requests.handle(metered);
+        metered.onHandled();
     }
 
     private Quotas quotas(ClientRequest request) {
-        QuotaTable table = limits.table();
+        QuotaTable table = clientQuotas.table();
         KafkaPrincipal principal = request.connection().principal();
         String clientId = request.header().clientId();
         String client = clientId == null ? "" : clientId;
-        if (known.table() != table
-                || !known.client().equals(client)
-                || !known.principal().equals(principal)) {
-            known = Quotas.of(table, principal, client);
+        if (cached.table() != table
+                || !cached.client().equals(client)
+                || !cached.principal().equals(principal)) {
+            cached = Quotas.of(table, principal, client);
         }
-        return known;
+        return cached;
     }
 
     /// Caps the size of a fetch at the burst. Otherwise one large response could throttle a client beyond its
     /// timeouts.
     private void bound(FetchRequestData fetch, Quota quota) {
-        fetch.setMaxBytes((int) Math.min(fetch.maxBytes(), Math.max(1, limits.burst(quota))));
+        fetch.setMaxBytes((int) Math.min(fetch.maxBytes(), Math.max(1, clientQuotas.burst(quota))));
     }
 }

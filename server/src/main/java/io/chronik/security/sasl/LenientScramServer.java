@@ -23,8 +23,8 @@ final class LenientScramServer implements SaslServer {
     private final SaslServer delegate;
     private final ScramMechanism mechanism;
     private final Supplier<ScramCredential> credential;
-    private @Nullable ClientFirstMessage hello;
-    private @Nullable ServerFirstMessage answer;
+    private @Nullable ClientFirstMessage clientFirst;
+    private @Nullable ServerFirstMessage serverFirst;
     private boolean proved;
 
     /// `credential` supplies the user's credential once `delegate` has looked it up.
@@ -36,13 +36,13 @@ final class LenientScramServer implements SaslServer {
 
     @Override
     public byte[] evaluateResponse(byte[] message) throws SaslException {
-        ClientFirstMessage first = hello;
-        ServerFirstMessage challenge = answer;
+        ClientFirstMessage first = clientFirst;
+        ServerFirstMessage challenge = serverFirst;
         if (first == null || challenge == null) {
             for (byte each : message) if (each < 0) throw new SaslException(SaslExchange.NOT_ASCII);
             byte[] sent = delegate.evaluateResponse(message);
-            hello = new ClientFirstMessage(message);
-            answer = new ServerFirstMessage(sent);
+            clientFirst = new ClientFirstMessage(message);
+            serverFirst = new ServerFirstMessage(sent);
             return sent;
         }
         ClientFinalMessage last = new ClientFinalMessage(message);

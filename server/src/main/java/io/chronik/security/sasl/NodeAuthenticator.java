@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAuthenticator.class);
     private static final int KEY_BYTES = 32;
-    private static final long PATIENCE_MS = 10_000;
+    private static final long TIMEOUT_MS = 10_000;
 
     private final CredentialStore credentials;
     private final DecoyCredentials decoys;
@@ -40,7 +40,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     private final List<SaslAuthenticator> listeners = new CopyOnWriteArrayList<>();
 
     /// The verifiers of the listeners whose JAAS configuration defines PLAIN users.
-    private final List<PasswordVerifier> ofSettings = new CopyOnWriteArrayList<>();
+    private final List<PasswordVerifier> staticUsers = new CopyOnWriteArrayList<>();
 
     /// `stillCounts` until the user is deleted or gets another password.
     public record SignedIn(KafkaPrincipal principal, BooleanSupplier stillCounts) {}
@@ -70,10 +70,10 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     public SaslAuthenticator of(SaslConfig config, boolean required) {
         Map<String, SaslMechanism> mechanisms = new LinkedHashMap<>();
         for (String name : config.mechanisms()) mechanisms.put(name, mechanism(name, config));
-        SaslAuthenticator login =
-                new SaslAuthenticator(new SaslPolicy(config, mechanisms, PATIENCE_MS, required), threads, meter);
-        listeners.add(login);
-        return login;
+        SaslAuthenticator authenticator =
+                new SaslAuthenticator(new SaslPolicy(config, mechanisms, TIMEOUT_MS, required), threads, meter);
+        listeners.add(authenticator);
+        return authenticator;
     }
 
     private SaslMechanism mechanism(String name, SaslConfig config) {
@@ -83,7 +83,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
         if (bearer != null && name.equals(OAuthBearerLoginModule.OAUTHBEARER_MECHANISM)) return bearer(bearer);
         PasswordVerifier passwords =
                 new PasswordVerifier(config.plainUsers(), credentials, decoys, threads, passwordKey);
-        if (!config.plainUsers().isEmpty()) ofSettings.add(passwords);
+        if (!config.plainUsers().isEmpty()) staticUsers.add(passwords);
         return new PlainMechanism(passwords);
     }
 
@@ -98,7 +98,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     public Optional<SignedIn> signIn(String user, String password) {
         List<ByteBuffer> keys = storedKeys(user);
         return byPassword(user, password)
-                .or(() -> ofSettings.stream()
+                .or(() -> staticUsers.stream()
                         .flatMap(known -> known.check(user, password).stream())
                         .map(AuthenticatedUser::principal)
                         .findFirst())

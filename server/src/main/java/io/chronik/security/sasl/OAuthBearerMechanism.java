@@ -38,27 +38,27 @@ final class OAuthBearerMechanism implements SaslMechanism {
 
     @Override
     public SaslExchange begin() {
-        return new SaslExchange(this, new OfToken(), OAuthBearerSaslServer::new);
+        return new SaslExchange(this, new TokenCallbacks(), OAuthBearerSaslServer::new);
     }
 
-    private final class OfToken extends Callbacks {
+    private final class TokenCallbacks extends Callbacks {
         @Override
-        protected void answer(Callback question) throws UnsupportedCallbackException {
-            switch (question) {
-                case OAuthBearerValidatorCallback asked -> {
+        protected void handleOne(Callback callback) throws UnsupportedCallbackException {
+            switch (callback) {
+                case OAuthBearerValidatorCallback typed -> {
                     try {
-                        ValidToken token = tokens.validate(asked.tokenValue(), wallMs.getAsLong());
+                        ValidToken token = tokens.validate(typed.tokenValue(), wallMs.getAsLong());
                         claimed = token.principalName();
                         user = new AuthenticatedUser(
                                 new KafkaPrincipal(KafkaPrincipal.USER_TYPE, claimed), token.lifetimeMs(), () -> true);
-                        asked.token(token);
+                        typed.token(token);
                     } catch (InvalidTokenException bad) {
                         cause = bad.getMessage();
-                        asked.error("invalid_token", null, null);
+                        typed.error("invalid_token", null, null);
                     }
                 }
                 case OAuthBearerExtensionsValidatorCallback _ -> {} // SASL extensions are ignored.
-                default -> throw new UnsupportedCallbackException(question);
+                default -> throw new UnsupportedCallbackException(callback);
             }
         }
     }

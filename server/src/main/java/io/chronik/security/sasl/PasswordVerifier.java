@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
 /// metadata. A failed check takes several milliseconds whether or not the user exists. Thread-safe.
 final class PasswordVerifier {
     private static final ScramMechanism[] MECHANISMS = {ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512};
-    private static final int MAX_REMEMBERED = 1_000;
+    private static final int MAX_CACHED = 1_000;
 
     /// Caches a password that matched `credential`, so that a thousand clients of one user can reconnect cheaply.
     @SuppressWarnings("ArrayRecordComponent") // Compared by their digests, in constant time.
-    private record Remembered(ScramCredential credential, byte[] digest) {}
+    private record CacheEntry(ScramCredential credential, byte[] digest) {}
 
     private final SecretKeySpec key;
     private final Map<String, byte[]> fromSettings = new HashMap<>();
     private final CredentialStore credentials;
     private final DecoyCredentials decoys;
     private final AuthenticationThreads threads;
-    private final Map<String, Remembered> remembered = new ConcurrentHashMap<>();
+    private final Map<String, CacheEntry> cache = new ConcurrentHashMap<>();
 
     /// `fromSettings` maps user names to passwords. Only their HMACs are kept, computed with `key`, which is random
     /// for each process.
@@ -55,24 +55,24 @@ final class PasswordVerifier {
         byte[] digest = digest(password);
         if (MessageDigest.isEqual(fromSettings.getOrDefault(user, new byte[digest.length]), digest))
             return Optional.of(known(user, true));
-        Remembered before = remembered.get(user);
+        CacheEntry before = cache.get(user);
         boolean exists = false;
         for (ScramMechanism mechanism : MECHANISMS) {
             Optional<ScramCredential> found = credentials.ofUser(mechanism, user);
             if (found.isEmpty()) continue;
             exists = true;
-            if (isRemembered(before, found.get(), digest) || fits(mechanism, found.get(), password)) {
-                if (remembered.size() >= MAX_REMEMBERED) remembered.clear();
-                remembered.put(user, new Remembered(found.get(), digest));
+            if (isCached(before, found.get(), digest) || matches(mechanism, found.get(), password)) {
+                if (cache.size() >= MAX_CACHED) cache.clear();
+                cache.put(user, new CacheEntry(found.get(), digest));
                 return Optional.of(known(user, false));
             }
         }
         ScramMechanism usual = ScramMechanism.SCRAM_SHA_256;
-        if (!exists) fits(usual, decoys.of(usual, user), password);
+        if (!exists) matches(usual, decoys.of(usual, user), password);
         return Optional.empty();
     }
 
-    private static boolean isRemembered(@Nullable Remembered before, ScramCredential now, byte[] digest) {
+    private static boolean isCached(@Nullable CacheEntry before, ScramCredential now, byte[] digest) {
         return before != null
                 && MessageDigest.isEqual(before.credential().storedKey(), now.storedKey())
                 && MessageDigest.isEqual(before.digest(), digest);
@@ -91,7 +91,7 @@ final class PasswordVerifier {
         return false;
     }
 
-    private boolean fits(ScramMechanism mechanism, ScramCredential credential, String password) {
+    private boolean matches(ScramMechanism mechanism, ScramCredential credential, String password) {
         return threads.hash(() -> {
             try {
                 ScramFormatter formatter = formatter(mechanism);

@@ -22,21 +22,21 @@ final class PlainMechanism implements SaslMechanism {
 
     @Override
     public SaslExchange begin() {
-        return new SaslExchange(this, new OfUser(), PlainSaslServer::new);
+        return new SaslExchange(this, new PlainCallbacks(), PlainSaslServer::new);
     }
 
-    private final class OfUser extends Callbacks {
+    private final class PlainCallbacks extends Callbacks {
         @Override
-        protected void answer(Callback question) throws UnsupportedCallbackException {
-            switch (question) {
+        protected void handleOne(Callback callback) throws UnsupportedCallbackException {
+            switch (callback) {
                 case NameCallback name -> claimed = name.getDefaultName();
-                case PlainAuthenticateCallback asked -> {
-                    Optional<AuthenticatedUser> known = passwords.check(claimed, new String(asked.password()));
+                case PlainAuthenticateCallback typed -> {
+                    Optional<AuthenticatedUser> known = passwords.check(claimed, new String(typed.password()));
                     known.ifPresent(found -> user = found);
-                    asked.authenticated(known.isPresent());
+                    typed.authenticated(known.isPresent());
                     if (known.isEmpty()) cause = "unknown user or wrong password";
                 }
-                default -> throw new UnsupportedCallbackException(question);
+                default -> throw new UnsupportedCallbackException(callback);
             }
         }
     }

@@ -12,30 +12,30 @@ import org.slf4j.event.Level;
 /// SASL authentication on one listener. It gives each connection a [SaslConnectionHandler], and logs and counts
 /// the outcomes. Thread-safe.
 public final class SaslAuthenticator implements ConnectionAuthenticator {
-    private static final RateLimitedLogger REFUSED =
+    private static final RateLimitedLogger FAILURES =
             new RateLimitedLogger(LoggerFactory.getLogger(SaslAuthenticator.class), Level.WARN);
-    private static final RateLimitedLogger FAILED =
+    private static final RateLimitedLogger INTERNAL_ERRORS =
             new RateLimitedLogger(LoggerFactory.getLogger(SaslAuthenticator.class), Level.ERROR);
 
-    private final SaslPolicy rules;
+    private final SaslPolicy policy;
     private final AuthenticationThreads threads;
     private final AuthenticationMeter meter;
-    private final Set<SaslConnectionHandler> loggedIn = ConcurrentHashMap.newKeySet();
+    private final Set<SaslConnectionHandler> authenticated = ConcurrentHashMap.newKeySet();
 
-    SaslAuthenticator(SaslPolicy rules, AuthenticationThreads threads, AuthenticationMeter meter) {
-        this.rules = rules;
+    SaslAuthenticator(SaslPolicy policy, AuthenticationThreads threads, AuthenticationMeter meter) {
+        this.policy = policy;
         this.threads = threads;
         this.meter = meter;
     }
 
     @Override
     public RequestHandler wrap(ConnectionControl connection, RequestHandler requests) {
-        return new SaslConnectionHandler(connection, requests, rules, this);
+        return new SaslConnectionHandler(connection, requests, policy, this);
     }
 
     /// Closes the connections of users and tokens that have been deleted.
     public void onCredentialsChanged() {
-        loggedIn.forEach(SaslConnectionHandler::endIfGone);
+        authenticated.forEach(SaslConnectionHandler::closeIfUserDeleted);
     }
 
     void compute(Runnable step) {
@@ -43,26 +43,26 @@ public final class SaslAuthenticator implements ConnectionAuthenticator {
     }
 
     /// Checks the user again, because it may have been deleted since its credentials were read.
-    void onAccepted(SaslConnectionHandler stage, ConnectionControl connection, String mechanism) {
+    void onAccepted(SaslConnectionHandler handler, ConnectionControl connection, String mechanism) {
         meter.onAuthentication(connection.client().listener(), mechanism, true);
-        loggedIn.add(stage);
-        stage.endIfGone();
+        authenticated.add(handler);
+        handler.closeIfUserDeleted();
     }
 
-    void onClosed(SaslConnectionHandler stage) {
-        loggedIn.remove(stage);
+    void onClosed(SaslConnectionHandler handler) {
+        authenticated.remove(handler);
     }
 
     /// `claimed` is untrusted input from the client.
-    void onRefused(ConnectionControl connection, String mechanism, String claimed, String cause) {
-        String known = rules.mechanisms().containsKey(mechanism) ? mechanism : "other";
+    void onRejected(ConnectionControl connection, String mechanism, String claimed, String cause) {
+        String known = policy.mechanisms().containsKey(mechanism) ? mechanism : "other";
         meter.onAuthentication(connection.client().listener(), known, false);
         log(connection, mechanism, claimed, cause, "authentication failed");
     }
 
     /// Logs an internal error, and returns the reason to give for the failed authentication.
-    static String onFailed(Throwable failure) {
-        FAILED.line().setCause(failure).log("internal error during authentication");
+    static String onInternalError(Throwable failure) {
+        INTERNAL_ERRORS.line().setCause(failure).log("internal error during authentication");
         return "internal error";
     }
 
@@ -73,7 +73,7 @@ public final class SaslAuthenticator implements ConnectionAuthenticator {
     }
 
     private static void log(ConnectionControl connection, String mechanism, String user, String cause, String message) {
-        var line = REFUSED.line()
+        var line = FAILURES.line()
                 .addKeyValue("reason", cause)
                 .addKeyValue("listener", connection.client().listener())
                 .addKeyValue("peer", connection.client().peer().getHostAddress());

@@ -30,19 +30,19 @@ import org.jspecify.annotations.Nullable;
 /// connection while a message is being evaluated. A failure is reported after a delay, and closes the connection.
 final class SaslConnectionHandler implements RequestHandler {
     /// An authentication in progress.
-    private record Attempt(SaslMechanism mechanism, SaslExchange exchange, long beganNs) {}
+    private record Attempt(SaslMechanism mechanism, SaslExchange exchange, long startNs) {}
 
     /// Sends the result of a step, either in a SaslAuthenticate response or as a raw token.
     private interface Responder {
         void accepted(byte[] message, long lifetimeMs);
 
-        void refused(String told);
+        void rejected(String clientMessage);
     }
 
     private final ConnectionControl connection;
     private final RequestHandler requests;
-    private final SaslPolicy rules;
-    private final SaslAuthenticator login;
+    private final SaslPolicy policy;
+    private final SaslAuthenticator authenticator;
 
     private @Nullable Attempt attempt;
     private volatile @Nullable SaslSession session;
@@ -54,15 +54,15 @@ final class SaslConnectionHandler implements RequestHandler {
     private volatile boolean closed;
 
     SaslConnectionHandler(
-            ConnectionControl connection, RequestHandler requests, SaslPolicy rules, SaslAuthenticator login) {
+            ConnectionControl connection, RequestHandler requests, SaslPolicy policy, SaslAuthenticator authenticator) {
         this.connection = connection;
         this.requests = requests;
-        this.rules = rules;
-        this.login = login;
+        this.policy = policy;
+        this.authenticator = authenticator;
         connection.client().onClose(this::onClosed);
-        if (rules.required()) {
-            connection.limitFrames(rules.config().maxMessageBytes());
-            startClock();
+        if (policy.required()) {
+            connection.limitFrames(policy.config().maxMessageBytes());
+            startTimeout();
         }
     }
 
@@ -79,7 +79,7 @@ final class SaslConnectionHandler implements RequestHandler {
 
     @Override
     public boolean isAuthenticated() {
-        return attempt == null && (session != null || !rules.required());
+        return attempt == null && (session != null || !policy.required());
     }
 
     @Override
@@ -87,61 +87,62 @@ final class SaslConnectionHandler implements RequestHandler {
         SaslSession now = session;
         if (attempt != null) {
             if (request.body() instanceof SaslAuthenticateRequest message) onMessage(request, message);
-            else refuseOutOfTurn(request, "unexpected request during SASL authentication");
+            else rejectOutOfOrder(request, "unexpected request during SASL authentication");
         } else if (request.body() instanceof SaslHandshakeRequest handshake
                 && (now == null || now.mayReauthenticate(request.receivedNs()))) {
             onHandshake(request, handshake);
         } else if (now != null && now.isExpired(request.receivedNs())) {
-            login.onEnded(connection, now, "the session expired and the client did not re-authenticate");
+            authenticator.onEnded(connection, now, "the session expired and the client did not re-authenticate");
             request.close("SASL session expired");
         } else if (isAuthenticated() || request.body() instanceof ApiVersionsRequest) {
             requests.handle(request);
         } else {
-            refuseOutOfTurn(request, "SaslAuthenticate without SaslHandshake");
+            rejectOutOfOrder(request, "SaslAuthenticate without SaslHandshake");
         }
     }
 
-    private void refuseOutOfTurn(ClientRequest request, String cause) {
-        login.onRefused(connection, "", "", cause);
+    private void rejectOutOfOrder(ClientRequest request, String cause) {
+        authenticator.onRejected(connection, "", "", cause);
         request.fail(new IllegalSaslStateException(cause));
         connection.finish();
     }
 
     private void onHandshake(ClientRequest request, SaslHandshakeRequest handshake) {
         String wanted = handshake.data().mechanism();
-        SaslMechanism mechanism = rules.mechanism(wanted);
-        SaslHandshakeResponseData answer = new SaslHandshakeResponseData()
-                .setMechanisms(new ArrayList<>(rules.config().mechanisms()));
+        SaslMechanism mechanism = policy.mechanism(wanted);
+        SaslHandshakeResponseData response = new SaslHandshakeResponseData()
+                .setMechanisms(new ArrayList<>(policy.config().mechanisms()));
         if (mechanism == null) {
-            answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
-            refuse(
+            response.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
+            reject(
                     wanted,
                     "",
                     "the mechanism is not enabled on this listener",
                     0,
-                    () -> request.reply(new SaslHandshakeResponse(answer)));
+                    () -> request.reply(new SaslHandshakeResponse(response)));
             return;
         }
         attempt = new Attempt(mechanism, mechanism.begin(), request.receivedNs());
-        if (session == null) connection.limitFrames(rules.config().maxMessageBytes());
-        startClock();
+        if (session == null) connection.limitFrames(policy.config().maxMessageBytes());
+        startTimeout();
         if (request.header().apiVersion() == 0) connection.takeTokens(this::onToken);
-        request.reply(new SaslHandshakeResponse(answer));
+        request.reply(new SaslHandshakeResponse(response));
     }
 
     private void onMessage(ClientRequest request, SaslAuthenticateRequest message) {
         evaluate(message.data().authBytes(), new Responder() {
             @Override
-            public void accepted(byte[] answer, long lifetimeMs) {
-                request.reply(new SaslAuthenticateResponse(
-                        new SaslAuthenticateResponseData().setAuthBytes(answer).setSessionLifetimeMs(lifetimeMs)));
+            public void accepted(byte[] response, long lifetimeMs) {
+                request.reply(new SaslAuthenticateResponse(new SaslAuthenticateResponseData()
+                        .setAuthBytes(response)
+                        .setSessionLifetimeMs(lifetimeMs)));
             }
 
             @Override
-            public void refused(String told) {
+            public void rejected(String clientMessage) {
                 request.reply(new SaslAuthenticateResponse(new SaslAuthenticateResponseData()
                         .setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
-                        .setErrorMessage(told)));
+                        .setErrorMessage(clientMessage)));
             }
         });
     }
@@ -150,26 +151,26 @@ final class SaslConnectionHandler implements RequestHandler {
     private void onToken(byte[] token) {
         evaluate(token, new Responder() {
             @Override
-            public void accepted(byte[] answer, long lifetimeMs) {
-                connection.sendToken(answer);
+            public void accepted(byte[] response, long lifetimeMs) {
+                connection.sendToken(response);
             }
 
             @Override
-            public void refused(String told) {}
+            public void rejected(String clientMessage) {}
         });
     }
 
-    private void evaluate(byte[] message, Responder answer) {
+    private void evaluate(byte[] message, Responder responder) {
         Attempt current = attempt;
         if (current == null) throw new IllegalStateException("no authentication is in progress");
         busy = true;
         connection.hold(true);
-        long beganNs = System.nanoTime();
-        login.compute(() -> {
+        long startNs = System.nanoTime();
+        authenticator.compute(() -> {
             if (closed) return;
             SaslStep step = next(current.exchange(), message);
             connection.client().eventLoop().execute(() -> {
-                onStep(current, step, answer, NANOSECONDS.toMillis(System.nanoTime() - beganNs));
+                onStep(current, step, responder, NANOSECONDS.toMillis(System.nanoTime() - startNs));
             });
         });
     }
@@ -180,105 +181,106 @@ final class SaslConnectionHandler implements RequestHandler {
             return exchange.next(message);
         } catch (RuntimeException | Error failure) {
             return new SaslStep.Rejected(
-                    "", SaslAuthenticator.onFailed(failure), "Authentication failed: internal error");
+                    "", SaslAuthenticator.onInternalError(failure), "Authentication failed: internal error");
         }
     }
 
-    private void onStep(Attempt current, SaslStep step, Responder answer, long tookMs) {
+    private void onStep(Attempt current, SaslStep step, Responder responder, long tookMs) {
         switch (step) {
             case SaslStep.Challenge(byte[] message) -> {
-                answer.accepted(message, 0);
-                goOn();
+                responder.accepted(message, 0);
+                resume();
             }
             case SaslStep.Accepted(AuthenticatedUser user, byte[] message) ->
-                onAccepted(current, user, message, answer, tookMs);
-            case SaslStep.Rejected(String claimed, String cause, String told) ->
-                refuse(current.mechanism().name(), claimed, cause, tookMs, () -> answer.refused(told));
+                onAccepted(current, user, message, responder, tookMs);
+            case SaslStep.Rejected(String claimed, String cause, String clientMessage) ->
+                reject(current.mechanism().name(), claimed, cause, tookMs, () -> responder.rejected(clientMessage));
         }
     }
 
-    private void onAccepted(Attempt current, AuthenticatedUser user, byte[] message, Responder answer, long tookMs) {
+    private void onAccepted(Attempt current, AuthenticatedUser user, byte[] message, Responder responder, long tookMs) {
         String mechanism = current.mechanism().name();
         String claimed = user.principal().getName();
         SaslSession before = session;
         if (before != null && !before.user().principal().equals(user.principal())) {
-            refuse(
+            reject(
                     mechanism,
                     claimed,
                     "re-authentication as a different user",
                     tookMs,
-                    () -> answer.refused("Authentication failed: the user cannot change on a connection"));
+                    () -> responder.rejected("Authentication failed: the user cannot change on a connection"));
             return;
         }
         if (before != null && !before.mechanism().equals(mechanism)) {
-            refuse(
+            reject(
                     mechanism,
                     claimed,
                     "re-authentication with a different mechanism",
                     tookMs,
-                    () -> answer.refused("Authentication failed: the mechanism cannot change on a connection"));
+                    () -> responder.rejected("Authentication failed: the mechanism cannot change on a connection"));
             return;
         }
-        long lifetimeMs = user.lifetimeMs(System.currentTimeMillis(), rules.maxSessionMs(mechanism));
+        long lifetimeMs = user.lifetimeMs(System.currentTimeMillis(), policy.maxSessionMs(mechanism));
         long expiresNs = System.nanoTime() + MILLISECONDS.toNanos(lifetimeMs);
-        session = new SaslSession(mechanism, user, lifetimeMs > 0, expiresNs, before != null, current.beganNs());
+        session = new SaslSession(mechanism, user, lifetimeMs > 0, expiresNs, before != null, current.startNs());
         attempt = null;
-        stopClock();
+        cancelTimeout();
         connection.takeTokens(null);
         connection.limitFrames(Integer.MAX_VALUE);
         connection.identify(user.principal());
-        login.onAccepted(this, connection, mechanism);
-        answer.accepted(message, lifetimeMs);
-        goOn();
+        authenticator.onAccepted(this, connection, mechanism);
+        responder.accepted(message, lifetimeMs);
+        resume();
     }
 
-    private void goOn() {
+    private void resume() {
         busy = false;
         connection.hold(false);
     }
 
-    /// Stops reading, runs `answer` after the failure delay, and closes the connection.
-    private void refuse(String mechanism, String claimed, String cause, long tookMs, Runnable answer) {
-        login.onRefused(connection, mechanism, claimed, cause);
+    /// Stops reading, runs `respond` after the failure delay, and closes the connection.
+    private void reject(String mechanism, String claimed, String cause, long tookMs, Runnable respond) {
+        authenticator.onRejected(connection, mechanism, claimed, cause);
         busy = true;
         connection.hold(true);
-        CloseEvent _ = connection.after(rules.failureDelayMs(tookMs), () -> {
-            answer.run();
+        CloseEvent _ = connection.after(policy.failureDelayMs(tookMs), () -> {
+            respond.run();
             connection.finish();
         });
     }
 
-    private void startClock() {
-        stopClock();
-        deadline = connection.after(rules.timeoutMs(), this::onLate);
+    private void startTimeout() {
+        cancelTimeout();
+        deadline = connection.after(policy.timeoutMs(), this::onTimeout);
     }
 
-    private void stopClock() {
+    private void cancelTimeout() {
         if (deadline != null) deadline.cancel();
         deadline = null;
     }
 
-    private void onLate() {
+    private void onTimeout() {
         if (busy) {
-            startClock();
+            startTimeout();
             return;
         }
         Attempt current = attempt;
-        login.onRefused(connection, current == null ? "" : current.mechanism().name(), "", "authentication timed out");
+        authenticator.onRejected(
+                connection, current == null ? "" : current.mechanism().name(), "", "authentication timed out");
         connection.finish();
     }
 
     private void onClosed() {
         closed = true;
-        stopClock();
-        login.onClosed(this);
+        cancelTimeout();
+        authenticator.onClosed(this);
     }
 
     /// Closes the connection if its user or token has been deleted. Thread-safe.
-    void endIfGone() {
+    void closeIfUserDeleted() {
         SaslSession now = session;
         if (now == null || now.user().stillExists().getAsBoolean()) return;
-        login.onEnded(connection, now, "the user or token was deleted");
+        authenticator.onEnded(connection, now, "the user or token was deleted");
         connection.client().eventLoop().execute(connection::close);
     }
 }

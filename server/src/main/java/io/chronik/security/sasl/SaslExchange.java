@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// milliseconds and can block.
 final class SaslExchange {
     private static final int MAX_MESSAGES = 8;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
     /// Kafka's message for a wrong password.
     static final String WRONG_PROOF = "Invalid client credentials";
     static final String NOT_ASCII = "SCRAM supports only ASCII user names; use PLAIN over TLS for other names";
@@ -33,16 +33,16 @@ final class SaslExchange {
             "no password");
 
     private final SaslMechanism mechanism;
-    private final Callbacks answers;
+    private final Callbacks callbacks;
     private final SaslServer server;
     private int messages;
-    private boolean over;
+    private boolean ended;
 
-    SaslExchange(SaslMechanism mechanism, Callbacks answers, SaslMechanism.ServerFactory server) {
+    SaslExchange(SaslMechanism mechanism, Callbacks callbacks, SaslMechanism.ServerFactory server) {
         this.mechanism = mechanism;
-        this.answers = answers;
+        this.callbacks = callbacks;
         try {
-            this.server = server.with(answers);
+            this.server = server.with(callbacks);
         } catch (SaslException e) {
             throw new IllegalStateException("no server for " + mechanism.name(), e);
         }
@@ -50,44 +50,46 @@ final class SaslExchange {
 
     /// Evaluates the client's next message. Once the exchange has ended, every further message is rejected.
     SaslStep next(byte[] message) {
-        SaslStep step = over ? refused("the exchange has already ended") : evaluated(message);
-        over |= !(step instanceof SaslStep.Challenge);
+        SaslStep step = ended ? rejected("the exchange has already ended") : evaluate(message);
+        ended |= !(step instanceof SaslStep.Challenge);
         return step;
     }
 
-    private SaslStep evaluated(byte[] message) {
-        if (++messages > MAX_MESSAGES) return refused("too many messages");
-        if (!mechanism.isPlausible(message)) return refused("malformed message: too long");
-        byte[] answer;
+    private SaslStep evaluate(byte[] message) {
+        if (++messages > MAX_MESSAGES) return rejected("too many messages");
+        if (!mechanism.isPlausible(message)) return rejected("malformed message: too long");
+        byte[] response;
         try {
-            answer = server.evaluateResponse(message);
+            response = server.evaluateResponse(message);
         } catch (SaslException | ApiException e) {
-            return refused(cause(e));
+            return rejected(cause(e));
         } catch (RuntimeException | StackOverflowError malformed) {
-            return refused("malformed message");
+            return rejected("malformed message");
         }
-        if (answers.cause != null) return new SaslStep.Rejected(answers.claimed, answers.cause, text(answer));
-        if (!server.isComplete()) return new SaslStep.Challenge(answer == null ? NOTHING : answer);
-        AuthenticatedUser user = answers.user;
-        if (user == null) return refused("the exchange completed without a user");
-        return new SaslStep.Accepted(user, answer == null ? NOTHING : answer);
+        if (callbacks.cause != null) return new SaslStep.Rejected(callbacks.claimed, callbacks.cause, text(response));
+        if (!server.isComplete()) return new SaslStep.Challenge(response == null ? EMPTY : response);
+        AuthenticatedUser user = callbacks.user;
+        if (user == null) return rejected("the exchange completed without a user");
+        return new SaslStep.Accepted(user, response == null ? EMPTY : response);
     }
 
-    private SaslStep refused(String cause) {
+    private SaslStep rejected(String cause) {
         return new SaslStep.Rejected(
-                answers.claimed, cause, "Authentication failed: the credentials are not valid for " + mechanism.name());
+                callbacks.claimed,
+                cause,
+                "Authentication failed: the credentials are not valid for " + mechanism.name());
     }
 
     private String cause(Exception failure) {
-        if (answers.cause != null) return answers.cause;
+        if (callbacks.cause != null) return callbacks.cause;
         String message = String.valueOf(failure.getMessage());
-        if (message.equals(WRONG_PROOF) && answers.user == null) return "unknown user";
+        if (message.equals(WRONG_PROOF) && callbacks.user == null) return "unknown user";
         return CAUSES.getOrDefault(message, "malformed message");
     }
 
     /// The error challenge of OAUTHBEARER (RFC 7628). It is sent at once as the error message, without a further
     /// round trip.
-    private static String text(byte @Nullable [] answer) {
-        return answer == null ? "Authentication failed" : new String(answer, StandardCharsets.UTF_8);
+    private static String text(byte @Nullable [] response) {
+        return response == null ? "Authentication failed" : new String(response, StandardCharsets.UTF_8);
     }
 }

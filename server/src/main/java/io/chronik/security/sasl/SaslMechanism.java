@@ -46,21 +46,21 @@ interface SaslMechanism {
         public final void close() {}
 
         @Override
-        public final void handle(Callback[] questions) throws IOException, UnsupportedCallbackException {
+        public final void handle(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
             try {
-                for (Callback question : questions) answer(question);
+                for (Callback callback : callbacks) handleOne(callback);
             } catch (RuntimeException | Error failure) { // Kafka's SaslServer would swallow the cause.
-                cause = SaslAuthenticator.onFailed(failure);
+                cause = SaslAuthenticator.onInternalError(failure);
                 throw failure;
             }
         }
 
-        protected abstract void answer(Callback question) throws UnsupportedCallbackException;
+        protected abstract void handleOne(Callback callback) throws UnsupportedCallbackException;
     }
 
     /// Creates Kafka's `SaslServer` for a mechanism.
     @FunctionalInterface
     interface ServerFactory {
-        SaslServer with(Callbacks answers) throws SaslException;
+        SaslServer with(Callbacks callbacks) throws SaslException;
     }
 }

@@ -20,8 +20,8 @@ import org.apache.kafka.common.security.token.delegation.internals.DelegationTok
 /// password (KIP-48). An unknown user gets a [decoy][DecoyCredentials], and fails at the same step as a wrong
 /// password.
 final class ScramSaslMechanism implements SaslMechanism {
-    private static final byte[] NOTHING = {};
-    private static final ScramCredential NOBODY = new ScramCredential(NOTHING, NOTHING, NOTHING, 0);
+    private static final byte[] EMPTY = {};
+    private static final ScramCredential NO_CREDENTIAL = new ScramCredential(EMPTY, EMPTY, EMPTY, 0);
 
     private final ScramMechanism mechanism;
     private final CredentialStore credentials;
@@ -46,10 +46,10 @@ final class ScramSaslMechanism implements SaslMechanism {
 
     @Override
     public SaslExchange begin() {
-        OfUser user = new OfUser();
-        return new SaslExchange(this, user, answers -> {
+        ScramCallbacks user = new ScramCallbacks();
+        return new SaslExchange(this, user, callbacks -> {
             try {
-                SaslServer server = new ScramSaslServer(mechanism, Map.of(), answers);
+                SaslServer server = new ScramSaslServer(mechanism, Map.of(), callbacks);
                 return new LenientScramServer(server, mechanism, () -> user.credential);
             } catch (NoSuchAlgorithmException e) {
                 throw new IllegalStateException("every JDK has " + mechanism.hashAlgorithm(), e);
@@ -57,17 +57,17 @@ final class ScramSaslMechanism implements SaslMechanism {
         });
     }
 
-    private final class OfUser extends Callbacks {
+    private final class ScramCallbacks extends Callbacks {
         /// The credential that the client's proof is checked against.
-        private ScramCredential credential = NOBODY;
+        private ScramCredential credential = NO_CREDENTIAL;
 
         @Override
-        protected void answer(Callback question) throws UnsupportedCallbackException {
-            switch (question) {
+        protected void handleOne(Callback callback) throws UnsupportedCallbackException {
+            switch (callback) {
                 case NameCallback name -> claimed = name.getDefaultName();
-                case DelegationTokenCredentialCallback asked -> answerToken(asked);
-                case ScramCredentialCallback asked -> asked.scramCredential(credential = ofUser());
-                default -> throw new UnsupportedCallbackException(question);
+                case DelegationTokenCredentialCallback typed -> handleToken(typed);
+                case ScramCredentialCallback typed -> typed.scramCredential(credential = ofUser());
+                default -> throw new UnsupportedCallbackException(callback);
             }
         }
 
@@ -85,7 +85,7 @@ final class ScramSaslMechanism implements SaslMechanism {
         }
 
         /// Uses a fresh salt on each attempt, whether or not the token exists.
-        private void answerToken(DelegationTokenCredentialCallback asked) {
+        private void handleToken(DelegationTokenCredentialCallback typed) {
             String id = claimed;
             Optional<Token> token = credentials.token(id);
             credential = threads.hash(() -> {
@@ -93,10 +93,10 @@ final class ScramSaslMechanism implements SaslMechanism {
                 String password = token.map(Token::password).orElseGet(formatter::secureRandomString);
                 return formatter.generateCredential(password, mechanism.minIterations());
             });
-            asked.scramCredential(credential);
-            asked.tokenOwner(token.map(found -> found.owner().getName()).orElse(""));
+            typed.scramCredential(credential);
+            typed.tokenOwner(token.map(found -> found.owner().getName()).orElse(""));
             token.ifPresent(found -> {
-                asked.tokenExpiryTimestamp(found.expiresMs());
+                typed.tokenExpiryTimestamp(found.expiresMs());
                 KafkaPrincipal owner = found.owner();
                 user = new AuthenticatedUser(
                         new KafkaPrincipal(owner.getPrincipalType(), owner.getName(), true),

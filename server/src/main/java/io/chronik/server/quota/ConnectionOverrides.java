@@ -17,19 +17,19 @@ public final class ConnectionOverrides {
 
     /// Resolves host names once, and skips those that cannot be resolved.
     public static Map<InetAddress, Integer> of(NodeSettings settings) {
-        Map<InetAddress, Integer> exceptions = new HashMap<>();
+        Map<InetAddress, Integer> overrides = new HashMap<>();
         for (String one : settings.list(SETTING)) {
             int colon = one.lastIndexOf(':');
             String host = one.substring(0, colon).strip();
             try {
                 for (InetAddress address : InetAddress.getAllByName(host)) {
-                    exceptions.put(
+                    overrides.put(
                             address, Integer.parseInt(one.substring(colon + 1).strip()));
                 }
             } catch (UnknownHostException e) {
                 LOG.atWarn().addKeyValue("host", host).log("ignoring a host in {} that cannot be resolved", SETTING);
             }
         }
-        return exceptions;
+        return overrides;
     }
 }

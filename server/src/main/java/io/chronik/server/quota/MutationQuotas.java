@@ -20,7 +20,7 @@ public final class MutationQuotas {
     private static final String WINDOWS = "controller.quota.window.num";
     private static final String WINDOW = "controller.quota.window.size.seconds";
 
-    private final TokenBuckets<QuotaTable.Holder> spent = new TokenBuckets<>();
+    private final TokenBuckets<QuotaTable.Holder> buckets = new TokenBuckets<>();
     private final LongSupplier clockNs;
     private final long burstNs;
     private SecurityImage known = SecurityImage.EMPTY;
@@ -60,13 +60,13 @@ public final class MutationQuotas {
             if (quota == null) return;
             long nowNs = clockNs.getAsLong();
             if (strict) {
-                delay(spent.waitNs(quota.holder(), burstNs, nowNs));
+                delay(buckets.waitNs(quota.holder(), burstNs, nowNs));
                 if (waitMs > 0) {
                     throw new ThrottlingQuotaExceededException(waitMs, Errors.THROTTLING_QUOTA_EXCEEDED.message());
                 }
             }
             long costNs = (long) (partitions / quota.perSecond() * 1e9);
-            long waitNs = spent.take(quota.holder(), costNs, burstNs, NO_BOUND_NS, nowNs);
+            long waitNs = buckets.take(quota.holder(), costNs, burstNs, NO_BOUND_NS, nowNs);
             if (!strict) delay(waitNs);
         }
 

@@ -82,14 +82,14 @@ class AclPolicyTest {
                 false);
     }
 
-    /// The rule that an audit line names must be the reason for what was decided.
+    /// The ACL that an audit line names must be the reason for the decision.
     @Test
-    void decidesLikeKafkasAuthorizerWhateverTheRulesAre() throws Exception {
+    void decidesLikeKafkasAuthorizerForAnyAcls() throws Exception {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             AclAuthorizer authority = new AclAuthorizer();
             List<AclBinding> acls = new ArrayList<>();
-            // The authority is told of changes, not of a new set each time.
+            // One authorizer for all rounds, so that incremental updates are tested too.
             for (int change = 0; change < 4; change++) {
                 acls.removeIf(_ -> random.nextInt(3) == 0);
                 for (int i = random.nextInt(12); i > 0; i--) acls.add(rule(random));
@@ -116,7 +116,7 @@ class AclPolicyTest {
     }
 
     @Test
-    void namesTheRuleThatDecides() {
+    void namesTheAclThatDecides() {
         // Given
         AclBinding deny = new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "pay", PatternType.PREFIXED),
@@ -164,7 +164,7 @@ class AclPolicyTest {
     }
 
     @Test
-    void theyCountWithAUserARuleOrASuperUserUnlessSecurityIsOff() {
+    void aUserAnAclOrASuperUserEnablesAuthorizationUnlessSecurityIsOff() {
         // Given
         AclPolicy none = new AclPolicy(List.of(), Set.of(), false);
         AclPolicy root = new AclPolicy(List.of(), AclPolicy.principals(" User:CN=a,O=b ; ;User:root"), false);

@@ -154,7 +154,7 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void whereRulesDoNotCountTheHandlerGetsTheRequestItself() {
+    void withoutAuthorizationTheHandlerGetsTheRequestItself() {
         // Given
         begin(Map.of());
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.READ, "other"))));
@@ -178,20 +178,20 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void nobodyMayDoAnythingBeforeTheRulesAreKnown() {
+    void everythingIsDeniedBeforeTheAclsAreKnown() {
         begin(Map.of());
         assertThat(ask("orders")).containsEntry("orders", Errors.TOPIC_AUTHORIZATION_FAILED);
     }
 
     @Test
-    void whatIsAllowedGoesOnAndWhatIsNotIsAnsweredBesideIt() {
+    void allowedTopicsAreServedAndDeniedOnesGetAnError() {
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"))));
         assertThat(ask("mine", "yours"))
                 .isEqualTo(Map.of("mine", Errors.NONE, "yours", Errors.TOPIC_AUTHORIZATION_FAILED));
     }
 
     @Test
-    void aRightThatIsTakenAwayIsGoneWithTheNextRequest() {
+    void aRemovedAclTakesEffectWithTheNextRequest() {
         // Given
         AclBinding rule = allow(AclOperation.DESCRIBE, "mine");
         apply(new SecurityCommand.AddAcls(List.of(rule)));
@@ -216,7 +216,7 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void aFailureIsTheAnswerToAllThatWasAsked() {
+    void aFailureCoversEveryRequestedTopic() {
         // Given
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"))));
         RecordedRequest request = listOffsets("mine", "yours");
@@ -227,7 +227,7 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void aProducerThatWaitsForNoAnswerLosesItsConnection() {
+    void aDeniedProducerWithAcksZeroLosesItsConnection() {
         // Given
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.WRITE, "mine"))));
         ProduceRequestData data = new ProduceRequestData().setAcks((short) 0);
@@ -276,7 +276,7 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void theAuditLogNamesWhoWasRefusedWhatByWhichRule() {
+    void theAuditLogNamesThePrincipalTheResourceAndTheAcl() {
         // Given
         AclBinding rule = new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "pay", PatternType.PREFIXED),
@@ -302,7 +302,7 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void anAddressThatIsRefusedAllTheTimeFillsNoLog() {
+    void repeatedDenialsDoNotFillTheLog() {
         // Given
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.DESCRIBE, "mine"))));
         // When
@@ -408,7 +408,7 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void tokensAreShownToThoseWhomTheyNameAndThoseWithARight() {
+    void tokensAreVisibleToTheirPrincipalsAndWithAPermission() {
         // Given
         apply(new SecurityCommand.AddAcls(List.of(
                 new AclBinding(
@@ -451,13 +451,13 @@ class RequestAuthorizerTest {
     }
 
     @Test
-    void aTokenForSomebodyElseNeedsTheRight() {
+    void aTokenForAnotherUserNeedsAPermission() {
         apply(new SecurityCommand.AddAcls(List.of(allow(AclOperation.READ, "other"))));
         assertThat(tokenFor("ann")).isNull();
         assertThat(tokenFor("bob")).isEqualTo(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED);
     }
 
-    /// What ann is refused with, if at all.
+    /// The error that ann gets, if any.
     private @Nullable Errors tokenFor(String owner) {
         RecordedRequest request = new RecordedRequest(
                 RecordedRequest.received(

@@ -44,7 +44,7 @@ class ConnectionQuotasTest {
     }
 
     @Test
-    void anAddressThatComesTooFastIsRefusedAndOthersAreNot() {
+    void anAddressOverItsRateIsRejectedAndOthersAreNot() {
         // Given
         ConnectionQuotas rates = rates(Map.of());
         apply(

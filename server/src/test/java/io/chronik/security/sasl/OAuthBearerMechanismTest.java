@@ -44,7 +44,7 @@ class OAuthBearerMechanismTest {
     }
 
     @Test
-    void whoShowsATokenIsWhomItNamesUntilItExpires() {
+    void aTokenAuthenticatesItsSubjectUntilItExpires() {
         assertThat(begin().next(message(ISSUER.token(CLAIMS))))
                 .isInstanceOfSatisfying(SaslStep.Accepted.class, accepted -> {
                     assertThat(accepted.user().principal()).hasToString("User:alice");
@@ -53,7 +53,7 @@ class OAuthBearerMechanismTest {
     }
 
     @Test
-    void aRefusalIsToldAtOnceInTheWordsOfTheProtocol() {
+    void anInvalidTokenGetsTheProtocolsErrorAtOnce() {
         assertThat(begin().next(message(ISSUER.token(CLAIMS.replace("\"a\"", "\"b\"")))))
                 .isEqualTo(new SaslStep.Rejected(
                         "",
@@ -62,13 +62,13 @@ class OAuthBearerMechanismTest {
     }
 
     @Test
-    void nobodyActsAsSomebodyElse() {
+    void aDifferentAuthorizationIdIsRejected() {
         String message = new String(message(ISSUER.token(CLAIMS)), StandardCharsets.UTF_8).replace("n,,", "n,a=admin,");
         assertThat(begin().next(message.getBytes(StandardCharsets.UTF_8))).isInstanceOf(SaslStep.Rejected.class);
     }
 
     @Test
-    void whateverTheMessageIsItGetsAnAnswer() {
+    void everyCorruptMessageGetsAResponse() {
         byte[] right = message(ISSUER.token(CLAIMS));
         for (long seed = 0; seed < Spoilt.count(1_000); seed++) {
             byte[] spoilt = Spoilt.of(right, new Random(seed));
@@ -80,11 +80,11 @@ class OAuthBearerMechanismTest {
         }
     }
 
-    /// As long as a message may be: whatever is said again and again is refused soon.
+    /// Messages of the maximum size that repeat one element are rejected early.
     @ParameterizedTest
     @ValueSource(
             strings = {"a", " ", "=", "a=b", "a=b\u0001", "a=", ",", "=2C", ".", "\u0001", "auth=Bearer ", "eyJ.", "["})
-    void longMessagesAreRefusedSoon(String part) {
+    void longMessagesAreRejectedEarly(String part) {
         for (String begin :
                 new String[] {"n,,\u0001", "n,a=", "n,,\u0001auth=Bearer ", "n,,\u0001auth=Bearer eyJ.", ""}) {
             byte[] message = (begin + part.repeat((MAX_BYTES - begin.length()) / part.length()))

@@ -40,14 +40,14 @@ class PlainMechanismTest {
     }
 
     @Test
-    void nobodyHasAnEmptyPassword() {
+    void anEmptyPasswordIsRejected() {
         credentials.add(ScramMechanism.SCRAM_SHA_256, "alice", "secret");
         for (String user : new String[] {"admin", "alice", "nobody"})
             assertThat(passwords.check(user, "")).as(user).isEmpty();
     }
 
     @Test
-    void aPasswordThatWasChangedNoLongerCounts() {
+    void theOldPasswordIsRejectedAfterAChange() {
         // Given
         credentials.add(ScramMechanism.SCRAM_SHA_256, "alice", "old");
         assertThat(login("|alice|old")).isInstanceOf(SaslStep.Accepted.class);
@@ -61,7 +61,7 @@ class PlainMechanismTest {
     }
 
     @Test
-    void whoIsDeletedIsNoLongerKnown() {
+    void aDeletedUserNoLongerExists() {
         // Given
         credentials.add(ScramMechanism.SCRAM_SHA_256, "alice", "secret");
         AuthenticatedUser alice = ((SaslStep.Accepted) login("|alice|secret")).user();
@@ -78,7 +78,7 @@ class PlainMechanismTest {
 
     /// As many iterations as the others have, which is seen by the time that they take at least.
     @Test
-    void whoDoesNotExistCostsAsMuchAsAWrongPassword() {
+    void anUnknownUserCostsAsMuchAsAWrongPassword() {
         credentials.usualIterations = 1_000_000;
         long beganNs = System.nanoTime();
         assertThat(login("|nobody|x")).isInstanceOf(SaslStep.Rejected.class);
@@ -95,7 +95,7 @@ class PlainMechanismTest {
         |admin|wrong      ; unknown user or wrong password
         |nobody|wrong     ; unknown user or wrong password
         """)
-    void aRefusalSaysWhyToTheLogAlone(String message, String cause) {
+    void theReasonForAFailureGoesOnlyToTheLog(String message, String cause) {
         // When
         SaslStep.Rejected refused = (SaslStep.Rejected) login(message.strip());
 
@@ -116,7 +116,7 @@ class PlainMechanismTest {
     }
 
     @Test
-    void whateverTheMessageIsItGetsAnAnswer() {
+    void everyCorruptMessageGetsAResponse() {
         byte[] right = "\0admin\0of file".getBytes(StandardCharsets.UTF_8);
         for (long seed = 0; seed < Spoilt.count(300); seed++) {
             SaslStep step = plain.begin().next(Spoilt.of(right, new Random(seed)));

@@ -69,7 +69,7 @@ class SaslConnectionHandlerTest {
         return new MetadataRequest(new MetadataRequestData(), (short) 12);
     }
 
-    /// As whom the server sees the client.
+    /// The client's principal, as the server sees it.
     private static String name(RawClient client) throws IOException {
         client.send(who(), 3);
         return ((MetadataResponse) client.receive(who(), 3)).data().clusterId();
@@ -77,7 +77,7 @@ class SaslConnectionHandlerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void aLoginOpensTheConnectionAtEachVersion(int version) throws Exception {
+    void authenticationOpensTheConnectionAtEachVersion(int version) throws Exception {
         try (TestSaslServer server = server();
                 RawClient client = server.client()) {
             // Given
@@ -125,7 +125,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void nothingElsePassesBeforeALogin() throws Exception {
+    void noOtherRequestPassesBeforeAuthentication() throws Exception {
         try (TestSaslServer server = server()) {
             try (RawClient client = server.client()) {
                 assertThatThrownBy(client.send(who(), 1)::receive).isInstanceOf(IOException.class);
@@ -153,7 +153,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void longRequestsPassAfterALogin() throws Exception {
+    void largeRequestsPassAfterAuthentication() throws Exception {
         try (TestSaslServer server = server();
                 RawClient client = server.client()) {
             loginPlain(client, "alice", "secret");
@@ -169,7 +169,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void whatIsSentTogetherIsAnsweredInTurn() throws Exception {
+    void pipelinedRequestsGetTheirResponsesInOrder() throws Exception {
         try (TestSaslServer server = server();
                 RawClient client = server.client()) {
             // When
@@ -192,7 +192,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void aRefusalComesLateWithKafkasErrorAndEndsTheConnection() throws Exception {
+    void aFailureIsDelayedHasKafkasErrorAndClosesTheConnection() throws Exception {
         try (TestSaslServer server = server()) {
             for (String user : new String[] {"alice", "nobody", "\"'\u0007\n", "x".repeat(1_900)}) {
                 try (RawClient client = server.client()) {
@@ -217,7 +217,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void aMistakeOfOursIsAnsweredToo() throws Exception {
+    void anInternalErrorGetsAResponseToo() throws Exception {
         try (TestSaslServer server = server();
                 RawClient client = server.client()) {
             handshake(client, TestSaslServer.BROKEN, 1);
@@ -227,7 +227,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void whoTakesTooLongIsCutOff() throws Exception {
+    void aClientThatTimesOutIsDisconnected() throws Exception {
         try (TestSaslServer server = new TestSaslServer(0, 1_000, true);
                 RawClient silent = server.client();
                 RawClient slow = server.client();
@@ -241,7 +241,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void whoWaitsLongestWithoutALoginMakesRoomForOthers() throws Exception {
+    void theOldestUnauthenticatedConnectionMakesRoomForOthers() throws Exception {
         try (TestSaslServer server = server()) {
             // Given
             RawClient alice = server.client();
@@ -265,7 +265,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void requestsThatNeverEndBeforeALoginHoldUpNobody() throws Exception {
+    void incompleteRequestsBeforeAuthenticationDelayNoOtherClient() throws Exception {
         try (TestSaslServer server = server();
                 RawClient alice = server.client();
                 RawClient bob = server.client()) {
@@ -307,7 +307,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void whoIsDeletedDuringTheLoginIsNotForgotten() throws Exception {
+    void aUserDeletedDuringAuthenticationIsDisconnected() throws Exception {
         try (TestSaslServer server = server();
                 RawClient alice = server.client()) {
             server.credentials.afterNextLook(() -> {
@@ -321,7 +321,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void aLoginIsRenewedOnTheSameConnectionByTheSameUserOnly() throws Exception {
+    void onlyTheSameUserCanReauthenticateOnAConnection() throws Exception {
         try (TestSaslServer server = new TestSaslServer(3_600_000, PATIENCE_MS, true);
                 RawClient client = server.client()) {
             // Given
@@ -340,7 +340,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void whoDoesNotRenewItsLoginIsSentAway() throws Exception {
+    void aClientThatDoesNotReauthenticateIsDisconnected() throws Exception {
         try (TestSaslServer server = new TestSaslServer(200, PATIENCE_MS, true);
                 RawClient client = server.client()) {
             assertThat(loginPlain(client, "alice", "secret").sessionLifetimeMs())
@@ -359,7 +359,7 @@ class SaslConnectionHandlerTest {
     }
 
     @Test
-    void whereALoginIsNotNeededOthersAreAnonymous() throws Exception {
+    void withOptionalSaslOtherClientsAreAnonymous() throws Exception {
         try (TestSaslServer server = new TestSaslServer(0, 100, false);
                 RawClient anonymous = server.client();
                 RawClient alice = server.client()) {

@@ -9,7 +9,7 @@ import org.apache.kafka.common.security.scram.ScramExtensionsCallback;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 
-/// What Kafka's client says in a login by SCRAM, to an exchange.
+/// Drives a [SaslExchange] with Kafka's SCRAM client.
 final class ScramClient {
     private ScramClient() {}
 

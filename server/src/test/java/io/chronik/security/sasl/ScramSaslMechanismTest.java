@@ -42,7 +42,7 @@ class ScramSaslMechanismTest {
 
     @ParameterizedTest
     @EnumSource(ScramMechanism.class)
-    void aUserLogsInWithTheRightPasswordOnly(ScramMechanism mechanism) throws SaslException {
+    void aUserAuthenticatesOnlyWithTheCorrectPassword(ScramMechanism mechanism) throws SaslException {
         // Given
         credentials.add(mechanism, "alice", "secret");
 
@@ -73,7 +73,7 @@ class ScramSaslMechanismTest {
     }
 
     @Test
-    void otherNamesAreRefusedAndTheLogSaysWhy() throws SaslException {
+    void nonAsciiNamesAreRejectedAndTheLogSaysWhy() throws SaslException {
         // Given
         credentials.add(SHA_256, "jürgen", "secret");
 
@@ -85,7 +85,7 @@ class ScramSaslMechanismTest {
     }
 
     @Test
-    void whoDoesNotExistLooksLikeAWrongPassword() throws SaslException {
+    void anUnknownUserLooksLikeAWrongPassword() throws SaslException {
         // Given
         credentials.add(SHA_256, "alice", "secret");
 
@@ -109,7 +109,7 @@ class ScramSaslMechanismTest {
     }
 
     @Test
-    void aTokenLogsItsOwnerInUntilItExpires() throws SaslException {
+    void aTokenAuthenticatesItsOwnerUntilItExpires() throws SaslException {
         // Given
         credentials.tokens.put("id", new Token(new KafkaPrincipal("User", "alice"), "hmac", 10_000));
 
@@ -142,7 +142,7 @@ class ScramSaslMechanismTest {
     }
 
     @Test
-    void theProofOfAnotherLoginIsRefused() throws SaslException {
+    void theProofOfAnotherExchangeIsRejected() throws SaslException {
         // Given
         credentials.add(SHA_256, "alice", "secret");
         ScramSaslClient client = ScramClient.client(SHA_256, "alice", "secret", false);
@@ -187,7 +187,7 @@ class ScramSaslMechanismTest {
     }
 
     @Test
-    void nobodyActsAsSomebodyElse() {
+    void aDifferentAuthorizationIdIsRejected() {
         // Given
         credentials.add(SHA_256, "alice", "secret").add(SHA_256, "admin", "x");
 
@@ -202,9 +202,9 @@ class ScramSaslMechanismTest {
                                 .isEqualTo("the authorization id differs from the user name"));
     }
 
-    /// Cut, changed and lengthened at random: each is answered, and none logs in.
+    /// Messages are truncated, changed and extended at random. Each gets a response, and none authenticates.
     @Test
-    void whateverTheMessagesAreTheyGetAnAnswer() throws SaslException {
+    void everyCorruptMessageGetsAResponse() throws SaslException {
         credentials.add(SHA_256, "alice", "secret");
         for (long seed = 0; seed < Spoilt.count(400); seed++) {
             Random random = new Random(seed);

@@ -31,7 +31,7 @@ final class TestCredentials implements CredentialStore {
         users.remove(new Key(mechanism, user));
     }
 
-    /// Somebody else does `event` when the next look at a user has its answer.
+    /// Runs `event` right after the next lookup of a user, as a concurrent change would.
     void afterNextLook(Runnable event) {
         afterNextLook = event;
     }

@@ -27,7 +27,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
-/// A listener on loopback that asks for a login, and then tells everybody who asks for metadata his name.
+/// A listener on loopback that requires SASL, and responds to a Metadata request with the client's principal.
 final class TestSaslServer implements AutoCloseable {
     static final int MAX_MESSAGE_BYTES = 2_000;
     static final int DELAY_MS = 50;
@@ -51,7 +51,7 @@ final class TestSaslServer implements AutoCloseable {
         public SaslExchange begin() {
             Callbacks none = new Callbacks() {
                 @Override
-                protected void answer(Callback question) {}
+                protected void handleOne(Callback callback) {}
             };
             return new SaslExchange(this, none, PlainSaslServer::new);
         }
@@ -71,7 +71,7 @@ final class TestSaslServer implements AutoCloseable {
             NetworkMeter.NONE);
     private final KafkaListener listener;
 
-    /// `maxSessionMs` 0: logins count for ever.
+    /// With a `maxSessionMs` of 0, sessions never expire.
     TestSaslServer(long maxSessionMs, long patienceMs, boolean required) throws Exception {
         List<String> names = List.of("PLAIN", "SCRAM-SHA-256");
         SaslConfig config = new SaslConfig(

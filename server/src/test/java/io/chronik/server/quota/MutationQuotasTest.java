@@ -22,7 +22,7 @@ class MutationQuotasTest {
     }
 
     @Test
-    void whoHasSpentHisQuotaIsRefusedUntilItIsPaid() {
+    void aClientOverItsQuotaIsRejectedUntilItsDebtIsPaid() {
         // Given ten at once are free, and what goes beyond is paid for afterwards
         MutationQuotas.RequestQuota first = share("alice", true);
         first.take(10);

@@ -34,7 +34,7 @@ class QuotaTableTest {
             List.of("alice/app", "alice/app", "alice/", "alice/app", "alice/app", "alice/", "/app", "/app");
 
     @Test
-    void theBestFittingQuotaCountsAndIsSharedByThoseItIsFor() {
+    void theMostSpecificQuotaAppliesAndIsSharedByItsEntity() {
         // Given
         SecurityImage image = SecurityImage.EMPTY;
         for (int i = 0; i < BY_PRECEDENCE.size(); i++) {

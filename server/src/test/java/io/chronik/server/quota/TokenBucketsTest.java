@@ -22,7 +22,7 @@ class TokenBucketsTest {
     /// Requests of all sizes, each after the wait that the one before was told.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void whoAlwaysWaitsGetsHisRateAndTheBurst(long seed) {
+    void aClientThatAlwaysWaitsGetsItsRateAndTheBurst(long seed) {
         // Given
         Random random = new Random(seed);
         long beginNs = nowNs;
@@ -40,7 +40,7 @@ class TokenBucketsTest {
     }
 
     @Test
-    void whoHasPausedMayTakeTheBurstAgain() {
+    void anIdleClientGetsTheBurstAgain() {
         // Given
         assertThat(take("a", 10)).isZero();
         assertThat(take("a", 5)).isEqualTo(SECONDS.toNanos(5));
@@ -65,7 +65,7 @@ class TokenBucketsTest {
     }
 
     @Test
-    void whoOwesNothingTakesNoMemory() {
+    void keysWithoutDebtTakeNoMemory() {
         // When
         for (int i = 0; i < 100_000; i++) {
             take("client " + i, 1);

@@ -29,7 +29,7 @@ class ClusterTlsTest {
     }
 
     @Test
-    void whoWaitedForHisTurnAppliesWhatIsNewestThen() throws Exception {
+    void aCallThatWaitedForTheLockAppliesTheNewestSettings() throws Exception {
         // Given one change that is being applied, and a second that waits for it
         ClusterTls tls = new ClusterTls(directory, 1, new InterNodeTls());
         AtomicReference<ClusterImage> newest = new AtomicReference<>(withSecurity("off"));

@@ -10,7 +10,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Whom a client within a node believes.
+/// Which servers a node's internal Kafka client trusts.
 class InterNodeTlsTest {
     private final TestCa authority = new TestCa();
 

@@ -70,7 +70,7 @@ public final class TestCa {
         return certificate.getSubjectX500Principal().getName();
     }
 
-    /// With the authority alone, as those have it who trust it.
+    /// Only the CA's certificate, as in a client's truststore.
     public Path writeStore(Path file, String type, String password) throws Exception {
         KeyStore store = KeyStore.getInstance(type);
         store.load(null, null);
@@ -97,7 +97,7 @@ public final class TestCa {
         return new Identity(own, signed(new X500Principal(name), issuer, own, keys, from, until, false), this);
     }
 
-    /// What a node of the cluster `clusterId` has, that trusts this authority.
+    /// The keys of a node of the cluster `clusterId` that trusts this CA.
     public KeyMaterial node(String clusterId, int nodeId) throws Exception {
         KeyPair own = newKeys("EC");
         String request = CertificateRequest.of(own, new NodeUri(clusterId, nodeId), List.of("localhost", "127.0.0.1"));
@@ -169,7 +169,7 @@ public final class TestCa {
 
     /// A certificate with its key.
     public record Identity(KeyPair keys, X509Certificate certificate, TestCa authority) {
-        /// The certificate and its authority's.
+        /// The certificate and the CA's.
         public String chainPem() throws Exception {
             return pem(certificate, authority.certificate);
         }
@@ -186,7 +186,7 @@ public final class TestCa {
             return pem(new JcaPKCS8Generator(keys.getPrivate(), encryptor).generate());
         }
 
-        /// Key, certificate and authority in one file.
+        /// The key, the certificate and the CA's certificate in one file.
         public Path writePem(Path file) throws Exception {
             return Files.writeString(file, keyPem() + chainPem());
         }
@@ -217,7 +217,7 @@ public final class TestCa {
         return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
-    /// The JDK's client, which trusts this authority; `own` may be null.
+    /// A JDK client that trusts this CA. `own` may be null.
     public SSLSocket connect(int port, @org.jspecify.annotations.Nullable Identity own, String... protocols)
             throws Exception {
         KeyStore trusted = KeyStore.getInstance("PKCS12");

@@ -47,8 +47,8 @@ public final class AclChanges {
             try {
                 AclBinding acl = checked(creation);
                 if (!image.security().acls().contains(acl)) created.add(acl);
-            } catch (IllegalArgumentException refused) {
-                result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(refused.getMessage());
+            } catch (IllegalArgumentException rejected) {
+                result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(rejected.getMessage());
             }
             response.results().add(result);
         }
@@ -82,8 +82,8 @@ public final class AclChanges {
     public static Decision<DeleteAclsResponseData> delete(DeleteAclsRequestData request, ClusterImage image) {
         DeleteAclsResponseData response = new DeleteAclsResponseData();
         Set<AclBinding> deleted = new LinkedHashSet<>();
-        for (DeleteAclsFilter asked : request.filters()) {
-            AclBindingFilter filter = filter(asked);
+        for (DeleteAclsFilter requested : request.filters()) {
+            AclBindingFilter filter = filter(requested);
             DeleteAclsFilterResult result = new DeleteAclsFilterResult().setErrorMessage(null);
             if (filter.isUnknown()) {
                 result.setErrorCode(Errors.INVALID_REQUEST.code())
@@ -107,16 +107,16 @@ public final class AclChanges {
         return acls.stream().filter(filter::matches).toList();
     }
 
-    private static AclBindingFilter filter(DeleteAclsFilter asked) {
+    private static AclBindingFilter filter(DeleteAclsFilter requested) {
         return new AclBindingFilter(
                 new ResourcePatternFilter(
-                        ResourceType.fromCode(asked.resourceTypeFilter()),
-                        asked.resourceNameFilter(),
-                        PatternType.fromCode(asked.patternTypeFilter())),
+                        ResourceType.fromCode(requested.resourceTypeFilter()),
+                        requested.resourceNameFilter(),
+                        PatternType.fromCode(requested.patternTypeFilter())),
                 new AccessControlEntryFilter(
-                        asked.principalFilter(),
-                        asked.hostFilter(),
-                        AclOperation.fromCode(asked.operation()),
-                        AclPermissionType.fromCode(asked.permissionType())));
+                        requested.principalFilter(),
+                        requested.hostFilter(),
+                        AclOperation.fromCode(requested.operation()),
+                        AclPermissionType.fromCode(requested.permissionType())));
     }
 }

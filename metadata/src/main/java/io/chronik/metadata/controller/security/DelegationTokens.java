@@ -68,12 +68,12 @@ public final class DelegationTokens {
                 .setPrincipalName(ownedBy.getName())
                 .setTokenRequesterPrincipalType(requester.getPrincipalType())
                 .setTokenRequesterPrincipalName(requester.getName());
-        if (key.isEmpty()) return refused(response.setErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED.code()));
+        if (key.isEmpty()) return rejected(response.setErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED.code()));
         List<KafkaPrincipal> renewers = request.renewers().stream()
                 .map(renewer -> new KafkaPrincipal(renewer.principalType(), renewer.principalName()))
                 .toList();
         if (!renewers.stream().allMatch(renewer -> renewer.getPrincipalType().equals(KafkaPrincipal.USER_TYPE))) {
-            return refused(response.setErrorCode(Errors.INVALID_PRINCIPAL_TYPE.code()));
+            return rejected(response.setErrorCode(Errors.INVALID_PRINCIPAL_TYPE.code()));
         }
         long ends = after(atMost(times.maxLifeMs(), request.maxLifetimeMs()));
         long expires = Math.min(ends, after(times.renewMs()));
@@ -88,13 +88,13 @@ public final class DelegationTokens {
     }
 
     /// Older versions of the response have no requester.
-    public static CreateDelegationTokenResponse response(CreateDelegationTokenResponseData answer, short version) {
-        if (version >= VERSION_WITH_REQUESTER) return new CreateDelegationTokenResponse(answer);
+    public static CreateDelegationTokenResponse response(CreateDelegationTokenResponseData response, short version) {
+        if (version >= VERSION_WITH_REQUESTER) return new CreateDelegationTokenResponse(response);
         return new CreateDelegationTokenResponse(
-                answer.duplicate().setTokenRequesterPrincipalType("").setTokenRequesterPrincipalName(""));
+                response.duplicate().setTokenRequesterPrincipalType("").setTokenRequesterPrincipalName(""));
     }
 
-    private static Decision<CreateDelegationTokenResponseData> refused(CreateDelegationTokenResponseData response) {
+    private static Decision<CreateDelegationTokenResponseData> rejected(CreateDelegationTokenResponseData response) {
         return new Decision<>(List.of(), response);
     }
 
@@ -157,8 +157,8 @@ public final class DelegationTokens {
     }
 
     /// The requested period, capped at `allowed`. If none was requested, `allowed`.
-    private static long atMost(long allowed, long asked) {
-        return asked > 0 ? Math.min(allowed, asked) : allowed;
+    private static long atMost(long allowed, long requested) {
+        return requested > 0 ? Math.min(allowed, requested) : allowed;
     }
 
     private long after(long durationMs) {

@@ -63,8 +63,8 @@ public final class QuotaChanges {
                 MetadataVersions.OF_THIS_RELEASE.check(change.getValue(), image);
                 admission.admitSecurity(List.of(change.getValue()));
                 return false;
-            } catch (UnsupportedVersionException | PolicyViolationException refused) {
-                results.put(change.getKey(), new ApiError(Errors.forException(refused), refused.getMessage()));
+            } catch (UnsupportedVersionException | PolicyViolationException rejected) {
+                results.put(change.getKey(), new ApiError(Errors.forException(rejected), rejected.getMessage()));
                 return true;
             }
         });

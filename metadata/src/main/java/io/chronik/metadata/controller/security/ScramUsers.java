@@ -66,7 +66,7 @@ public final class ScramUsers {
         ScramMechanism mechanism = ScramMechanism.fromType(deletion.mechanism());
         if (!isFirstFor(deletion.name()) || !isValid(deletion.name(), mechanism)) return;
         if (image.credential(deletion.name(), mechanism).isEmpty()) {
-            refuse(
+            reject(
                     deletion.name(),
                     Errors.RESOURCE_NOT_FOUND,
                     "Attempt to delete a user credential that does not exist");
@@ -82,11 +82,11 @@ public final class ScramUsers {
         var protocol = org.apache.kafka.common.security.scram.internals.ScramMechanism.forMechanismName(
                 mechanism.mechanismName());
         if (upsertion.iterations() < protocol.minIterations()) {
-            refuse(user, Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations");
+            reject(user, Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations");
         } else if (upsertion.iterations() > MAX_ITERATIONS) {
-            refuse(user, Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations");
+            reject(user, Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations");
         } else if (upsertion.saltedPassword().length == 0) {
-            refuse(user, Errors.UNACCEPTABLE_CREDENTIAL, "Salted password must not be empty");
+            reject(user, Errors.UNACCEPTABLE_CREDENTIAL, "Salted password must not be empty");
         } else {
             changes.put(user, new SecurityCommand.SetCredential(user, mechanism, keys(upsertion, protocol)));
         }
@@ -112,20 +112,20 @@ public final class ScramUsers {
     private boolean isFirstFor(String user) {
         if (errors.containsKey(user)) return false;
         if (changes.remove(user) == null) return true;
-        refuse(user, Errors.DUPLICATE_RESOURCE, "A user credential cannot be altered twice in the same request");
+        reject(user, Errors.DUPLICATE_RESOURCE, "A user credential cannot be altered twice in the same request");
         return false;
     }
 
     private boolean isValid(String user, ScramMechanism mechanism) {
         if (user.isEmpty()) {
-            refuse(user, Errors.UNACCEPTABLE_CREDENTIAL, "Username must not be empty");
+            reject(user, Errors.UNACCEPTABLE_CREDENTIAL, "Username must not be empty");
         } else if (mechanism == ScramMechanism.UNKNOWN) {
-            refuse(user, Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
+            reject(user, Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
         }
         return !errors.containsKey(user);
     }
 
-    private void refuse(String user, Errors error, String why) {
+    private void reject(String user, Errors error, String why) {
         errors.put(user, new ApiError(error, why));
     }
 
@@ -147,9 +147,9 @@ public final class ScramUsers {
         return response;
     }
 
-    private static Set<String> repeated(Collection<UserName> asked, Set<String> seen) {
+    private static Set<String> repeated(Collection<UserName> requested, Set<String> seen) {
         Set<String> repeated = new LinkedHashSet<>();
-        for (UserName user : asked) {
+        for (UserName user : requested) {
             if (!seen.add(user.name())) repeated.add(user.name());
         }
         return repeated;
