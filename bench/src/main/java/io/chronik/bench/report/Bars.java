@@ -129,10 +129,10 @@ public final class Bars {
     }
 
     private static void lifecycle(List<Bar> bars) {
-        bars.add(Bar.kafka("start to the first Metadata answer, s", "start-stop", "startSeconds", atMost(0.2, 0.1)));
+        bars.add(Bar.kafka("start to the first Metadata response, s", "start-stop", "startSeconds", atMost(0.2, 0.1)));
         bars.add(Bar.alone("CPU of such a start, s", "start-stop", "startCpuSeconds", atMost(1.0, 0.5)));
         bars.add(Bar.alone(
-                "start of the distribution to the first Metadata answer, s",
+                "start of the distribution to the first Metadata response, s",
                 "start-stop",
                 "startSeconds",
                 below(1.0, 0.5)));

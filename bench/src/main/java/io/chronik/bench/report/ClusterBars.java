@@ -40,8 +40,8 @@ final class ClusterBars {
                 atMost(1_500));
         unavailable(bars, "kill -9 of a follower", "kill-follower", Pick.MOST, atMost(1_000));
         unavailable(bars, "SIGSTOP of the leader", "suspend-leader", Pick.MOST, atMost(3_000));
-        unavailable(bars, "leader cut off from the nodes", "cut-leader-from-nodes", Pick.MOST, atMost(3_000));
-        unavailable(bars, "leader cut off from nodes and clients", "cut-leader-from-all", Pick.MOST, TOLD);
+        unavailable(bars, "leader partitioned from the nodes", "cut-leader-from-nodes", Pick.MOST, atMost(3_000));
+        unavailable(bars, "leader partitioned from nodes and clients", "cut-leader-from-all", Pick.MOST, TOLD);
         unavailable(bars, "controlled restart of the leader", "restart-leader", Pick.MOST, atMost(300));
     }
 
@@ -119,7 +119,7 @@ final class ClusterBars {
         String quiet = "three nodes under full load for an hour: ";
         bars.add(Bar.alone(quiet + "elections of a controller", "cluster-quiet", "quorumElections", atMost(0)));
         bars.add(Bar.alone(quiet + "elections of a partition", "cluster-quiet", "partitionElections", atMost(0)));
-        bars.add(Bar.alone(quiet + "lines that tell of fencing", "cluster-quiet", "linesOfFencing", atMost(0)));
+        bars.add(Bar.alone(quiet + "log lines about fencing", "cluster-quiet", "linesOfFencing", atMost(0)));
         bars.add(Bar.alone(quiet + "seconds", "cluster-quiet", "seconds", atLeast(3_600)));
         million(bars, "heap, MB", "heapMb");
         million(bars, "created by commands from the log, s", "applySeconds");

@@ -29,7 +29,7 @@ public final class HeadlineTable {
                     "failover-kill-leader",
                     Metric.UNAVAILABLE_MS,
                     LESS),
-            row("start to the first answer: s", "start-stop", "startSeconds", LESS));
+            row("start to the first response: s", "start-stop", "startSeconds", LESS));
 
     private final List<Results> newestFirst;
 

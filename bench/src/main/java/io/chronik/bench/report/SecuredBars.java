@@ -16,8 +16,8 @@ final class SecuredBars {
     static void addTo(List<Bar> bars) {
         tls(bars, "TLS, 1024 B records, batch 64 KiB, 12 partitions: ", "tls-produce-1024b-64kib-12p");
         tls(bars, "TLS, consume 2 GiB, warm: ", "tls-consume-2gib");
-        ofBefore(bars, "a login without TLS, against none: ", "sasl-produce-1024b-64kib-12p");
-        ofBefore(bars, "1,000 rules (ACLs), against one: ", "acls-produce-1024b-64kib-12p");
+        ofBefore(bars, "SASL without TLS, against no authentication: ", "sasl-produce-1024b-64kib-12p");
+        ofBefore(bars, "1,000 ACLs, against one: ", "acls-produce-1024b-64kib-12p");
     }
 
     private static void tls(List<Bar> bars, String what, String name) {

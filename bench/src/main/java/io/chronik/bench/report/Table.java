@@ -32,7 +32,7 @@ public final class Table {
     private String render(List<Bar> bars) {
         StringBuilder out = new StringBuilder();
         out.append(
-                "| what | Chronik | compared with | seen (range) | bar | stretch | | measured by `./chronik bench compare` |\n");
+                "| what | Chronik | compared with | result (range) | target | stretch | | measured by `./chronik bench compare` |\n");
         out.append("|---|---|---|---|---|---|---|---|\n");
         for (Bar bar : bars) out.append(row(bar));
         return out.toString();
