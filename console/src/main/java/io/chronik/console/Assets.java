@@ -3,7 +3,7 @@ package io.chronik.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;

@@ -25,7 +25,7 @@ import org.apache.kafka.common.utils.Utils;
 ///
 /// @param given by path, query and body
 /// @param clients reach the cluster in the visitor's name; refuses who has to log in first
-record Call(Request request, JsonObject given, Supplier<Clients> clients) {
+record Call(Request request, JsonObject given, Supplier<UserClients> clients) {
     /// Stands in a path for a name that cannot, such as `..`; the query or the body has it then.
     private static final String ELSEWHERE = "-";
 

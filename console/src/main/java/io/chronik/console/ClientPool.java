@@ -16,17 +16,17 @@ final class ClientPool {
     private static final Duration IDLE = Duration.ofMinutes(2);
     private static final String PROTOCOL = "security.protocol";
 
-    private record Kept(Clients clients, long usedNs) {}
+    private record Kept(UserClients clients, long usedNs) {}
 
     private final LinkedHashMap<Map<String, Object>, Kept> kept = new LinkedHashMap<>();
 
-    synchronized Clients of(Map<String, Object> properties) {
+    synchronized UserClients of(Map<String, Object> properties) {
         if (kept.isEmpty()) sweepLater();
         // Those from before the cluster took TLS only would knock in vain.
         while (!kept.isEmpty() && !Objects.equals(kept.firstEntry().getKey().get(PROTOCOL), properties.get(PROTOCOL)))
             closeOldest();
         Kept known = kept.get(properties);
-        Clients clients = known == null ? new Clients(properties) : known.clients;
+        UserClients clients = known == null ? new UserClients(properties) : known.clients;
         kept.putLast(properties, new Kept(clients, System.nanoTime()));
         if (kept.size() > MAX_VISITORS) closeOldest();
         return clients;

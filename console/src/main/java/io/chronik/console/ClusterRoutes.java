@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 record ClusterRoutes(ServingContext inside) {
     /// `history` is null for who may not describe the cluster.
     private record Overview(
-            Verdict health,
+            HealthSummary health,
             int nodes,
             int topics,
             int partitions,
@@ -71,7 +71,7 @@ record ClusterRoutes(ServingContext inside) {
         List<String> limits =
                 allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? MemoryWarnings.of(call.admin(), members) : List.of();
         return new Overview(
-                Verdict.of(Health.of(members, partitions, limits), members.controller() != null, diskFree),
+                HealthSummary.of(Health.of(members, partitions, limits), members.controller() != null, diskFree),
                 members.nodes().size(),
                 partitions.topics(),
                 partitions.partitions(),

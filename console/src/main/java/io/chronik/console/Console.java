@@ -2,8 +2,8 @@ package io.chronik.console;
 
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.AdminHttp;
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer;
+import io.chronik.server.http.HttpServer.Content;
 import io.chronik.server.http.Request;
 import io.chronik.server.http.Site;
 import java.util.Locale;
@@ -19,7 +19,7 @@ public final class Console {
 
     private final int nodeId;
     private @Nullable ServingContext node;
-    private @Nullable Api api;
+    private @Nullable ConsoleApi api;
 
     private Console(int nodeId) {
         this.nodeId = nodeId;
@@ -38,7 +38,7 @@ public final class Console {
         return (request, isSafeHost) -> request.path().startsWith("/v1/")
                 ? route(request, isSafeHost, obstacle)
                 : asset(request)
-                        .map(file -> request.isRead() ? file : Content.allowing(request, AdminHttp.READ_METHODS));
+                        .map(file -> request.isRead() ? file : Content.allowing(request, HttpServer.READ_METHODS));
     }
 
     public synchronized void onStarted(ServingContext started) {
@@ -46,7 +46,7 @@ public final class Console {
     }
 
     private Optional<Content> route(Request request, boolean isSafeHost, Supplier<Optional<String>> obstacle) {
-        Api routes = api();
+        ConsoleApi routes = api();
         if (routes != null) return routes.answer(request, isSafeHost);
         if (request.path().startsWith("/v1/metadata/")) return Optional.empty(); // The node's own.
         NotReady notReady = new NotReady(nodeId, obstacle.get().orElse("starting"));
@@ -62,8 +62,8 @@ public final class Console {
         return path.startsWith(ASSETS) ? Assets.find(path.substring(ASSETS.length())) : Optional.empty();
     }
 
-    private synchronized @Nullable Api api() {
-        if (api == null && node != null) api = new Api(node);
+    private synchronized @Nullable ConsoleApi api() {
+        if (api == null && node != null) api = new ConsoleApi(node);
         return api;
     }
 }

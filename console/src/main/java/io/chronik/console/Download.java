@@ -2,15 +2,16 @@ package io.chronik.console;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.record.FoundRecord;
-import io.chronik.server.http.AdminHttp.Body;
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Body;
+import io.chronik.server.http.HttpServer.Content;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// Sends whole records in parts. Each part is read into [Spools] during a turn of [Scans] and sent after the turn, so
+/// Sends whole records in parts. Each part is read into [ResponseBuffers] during a turn of [ScanScheduler] and sent
+/// after the turn, so
 /// the speed of the client affects nobody else.
 final class Download implements Body {
     private static final int PART_BYTES = 1 << 20;
@@ -18,22 +19,22 @@ final class Download implements Body {
     /// Once the status has been sent, giving up would break the download off.
     private static final Duration MAX_WAIT_WHILE_SENDING = Duration.ofSeconds(50);
 
-    private final Scans scans;
-    private final Spools spools;
+    private final ScanScheduler scans;
+    private final ResponseBuffers spools;
     private final Call call;
-    private final List<Spot> spots;
-    private final Export format;
-    private final TopicLogs logs;
+    private final List<RecordPosition> spots;
+    private final ExportFormat format;
+    private final TopicAccess logs;
     private Body part = _ -> {};
     private int next;
 
-    Download(Scans scans, Spools spools, Call call, List<Spot> spots, Export format) {
+    Download(ScanScheduler scans, ResponseBuffers spools, Call call, List<RecordPosition> spots, ExportFormat format) {
         this.scans = scans;
         this.spools = spools;
         this.call = call;
         this.spots = spots;
         this.format = format;
-        this.logs = TopicLogs.of(call);
+        this.logs = TopicAccess.of(call);
     }
 
     /// Reads the first part, so that an error still gets its status.
@@ -65,7 +66,7 @@ final class Download implements Body {
     private void readPart(Duration maxWait) {
         if (spots.isEmpty()) return;
         // One step finds a record at a known offset, so the scan needs no budget for further steps.
-        try (Scans.Scan scan = scans.begin(maxWait, Duration.ZERO, 0)) {
+        try (ScanScheduler.Scan scan = scans.begin(maxWait, Duration.ZERO, 0)) {
             part = spools.store(out -> {
                 long bytes = 0;
                 do {
@@ -76,9 +77,9 @@ final class Download implements Body {
     }
 
     /// Returns an upper estimate of the size of the record.
-    private long copy(Spot spot, Scans.Scan scan, OutputStream out) throws IOException {
+    private long copy(RecordPosition spot, ScanScheduler.Scan scan, OutputStream out) throws IOException {
         FoundRecord found = call.onWire(wire -> logs.whole(wire, spot, scan)).orElse(null);
-        if (found == null && format == Export.SINGLE)
+        if (found == null && format == ExportFormat.SINGLE)
             throw new Refusal(
                     404, "there is no record at this offset: it is deleted, yet to come, or the end of a transaction");
         if (found == null) return 0;

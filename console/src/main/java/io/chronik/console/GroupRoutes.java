@@ -35,7 +35,7 @@ final class GroupRoutes {
 
     private static Object list(Call call) {
         Admin admin = call.admin();
-        Listing listing = Listing.of(
+        NamePage listing = NamePage.of(
                 AdminResults.await(admin.listGroups(ListGroupsOptions.forConsumerGroups())
                                 .all())
                         .stream()

@@ -1,7 +1,7 @@
 package io.chronik.console;
 
 import io.chronik.admin.Json;
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import java.util.Map;
 
 /// The responses of a node that serves no clients: it is starting, or has lost the metadata quorum. They need no
@@ -11,7 +11,7 @@ record NotReady(int nodeId, String reason) {
 
     Content overview() {
         return Content.json(
-                Json.line(Map.of("health", Verdict.atRisk("this node serves no clients: " + reason))) + "\n");
+                Json.line(Map.of("health", HealthSummary.atRisk("this node serves no clients: " + reason))) + "\n");
     }
 
     Content rejection() {

@@ -14,7 +14,7 @@ import io.chronik.admin.record.FoundRecord;
 import io.chronik.admin.record.NewRecord;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.record.Search;
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
 
 /// Finding, reading, exporting and producing records.
-record RecordRoutes(Scans scans, Spools spools) {
+record RecordRoutes(ScanScheduler scans, ResponseBuffers spools) {
     private static final int SHOWN_BYTES = 1_024;
     private static final int MOST_RECORDS = 1_000;
     private static final long USUAL_BYTES = 1L << 30;
@@ -75,13 +75,14 @@ record RecordRoutes(Scans scans, Spools spools) {
         long maxBytes = given.number("maxBytes", 1, 1L << 50).orElse(USUAL_BYTES);
         Duration maxTime = Duration.ofMillis(given.number("maxMs", 1, MOST_MS).orElse(USUAL_MS));
 
-        TopicLogs logs = TopicLogs.of(call);
+        TopicAccess logs = TopicAccess.of(call);
         Set<TopicPartition> partitions = given.number("partition", 0, Integer.MAX_VALUE)
                 .map(index -> Set.of(logs.partition(index)))
                 .orElse(logs.leaders().keySet());
         Offsets offsets = new Offsets(call.admin(), logs.isolation());
         Map<Integer, Long> start = new TreeMap<>();
-        Spot.parseAll(given.find("cursor").orElse("")).forEach(spot -> start.put(spot.partition(), spot.offset()));
+        RecordPosition.parseAll(given.find("cursor").orElse(""))
+                .forEach(spot -> start.put(spot.partition(), spot.offset()));
         offsets.of(
                         Call.parsed(from, text -> StartPoint.parse(text, Instant.now())),
                         partitions.stream()
@@ -90,7 +91,7 @@ record RecordRoutes(Scans scans, Spools spools) {
                 .forEach((each, offset) -> start.put(each.partition(), offset));
         Map<TopicPartition, Long> bounds = backwards ? offsets.starts(partitions) : offsets.ends(partitions);
 
-        try (Scans.Scan scan = scans.begin(MAX_WAIT, maxTime, maxBytes)) {
+        try (ScanScheduler.Scan scan = scans.begin(MAX_WAIT, maxTime, maxBytes)) {
             Search.Page page =
                     call.onWire(wire -> Search.page(stretches(logs, wire, start, bounds, backwards), terms, scan));
             Map<Integer, Long> cursor = new TreeMap<>(start);
@@ -98,8 +99,8 @@ record RecordRoutes(Scans scans, Spools spools) {
             String unfinished = page.records().size() == terms.limit() ? "limit" : "budget";
             return new Page(
                     page.records(),
-                    Spot.text(start),
-                    Spot.text(cursor),
+                    RecordPosition.text(start),
+                    RecordPosition.text(cursor),
                     page.offsetsLeft() == 0 ? "end" : unfinished,
                     page.offsetsLeft(),
                     page.scannedRecords(),
@@ -112,7 +113,7 @@ record RecordRoutes(Scans scans, Spools spools) {
     }
 
     private static List<Search.OffsetRange> stretches(
-            TopicLogs logs,
+            TopicAccess logs,
             NodeClient wire,
             Map<Integer, Long> start,
             Map<TopicPartition, Long> bounds,
@@ -127,18 +128,19 @@ record RecordRoutes(Scans scans, Spools spools) {
     }
 
     private Content one(Call call) {
-        Spot spot = Spot.parse(call.given().text("at"));
-        return new Download(scans, spools, call, List.of(spot), Export.SINGLE).content(MAX_WAIT);
+        RecordPosition spot = RecordPosition.parse(call.given().text("at"));
+        return new Download(scans, spools, call, List.of(spot), ExportFormat.SINGLE).content(MAX_WAIT);
     }
 
     /// The records `at` some places, or those that a search finds.
     private Content export(Call call) {
-        Export format = call.given().oneOf("format", "jsonl", "csv").equals("csv") ? Export.CSV : Export.JSON_LINES;
-        List<Spot> spots = call.given()
+        ExportFormat format =
+                call.given().oneOf("format", "jsonl", "csv").equals("csv") ? ExportFormat.CSV : ExportFormat.JSON_LINES;
+        List<RecordPosition> spots = call.given()
                 .find("at")
-                .map(Spot::parseAll)
+                .map(RecordPosition::parseAll)
                 .orElseGet(() -> search(call).records().stream()
-                        .map(found -> new Spot(found.partition(), found.offset()))
+                        .map(found -> new RecordPosition(found.partition(), found.offset()))
                         .toList());
         if (spots.size() > MOST_RECORDS)
             throw new Failure("an export has at most " + MOST_RECORDS + " records; `chronik consume` has no limit");
@@ -148,7 +150,7 @@ record RecordRoutes(Scans scans, Spools spools) {
     /// Without a partition a key chooses it, as in Kafka's Java producer.
     private static Object produce(Call call) {
         NewRecord asked = NewRecord.of(call.given(), System.currentTimeMillis());
-        TopicLogs logs = TopicLogs.of(call);
+        TopicAccess logs = TopicAccess.of(call);
         ByteBuffer key = asked.record().key();
         int hash = key == null ? ThreadLocalRandom.current().nextInt() : Utils.murmur2(Utils.toArray(key));
         TopicPartition partition = logs.partition(requireNonNullElse(
@@ -156,6 +158,6 @@ record RecordRoutes(Scans scans, Spools spools) {
                 Utils.toPositive(hash) % logs.topic().partitions().size()));
         long offset = call.onWire(wire -> logs.leader(wire, partition)
                 .append(new TopicIdPartition(logs.topic().topicId(), partition), asked.record()));
-        return new Spot(partition.partition(), offset);
+        return new RecordPosition(partition.partition(), offset);
     }
 }

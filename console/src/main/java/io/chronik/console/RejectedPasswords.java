@@ -2,7 +2,7 @@ package io.chronik.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.server.http.Visitor.Login;
+import io.chronik.server.http.HttpCredentials.Login;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;

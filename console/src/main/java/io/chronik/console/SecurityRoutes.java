@@ -55,7 +55,7 @@ final class SecurityRoutes {
     }
 
     private static Object setUser(Call call) {
-        Entry.requirePrivate(call.request());
+        Authenticator.requirePrivate(call.request());
         String password = call.given().text("password");
         if (password.isEmpty()) throw new Failure("the password is empty");
         UserAdmin.replace(

@@ -58,8 +58,8 @@ final class TopicRoutes {
         Admin admin = call.admin();
         var options = new ListTopicsOptions()
                 .listInternal(call.given().oneOf("internal", "false", "true").equals("true"));
-        Listing listing =
-                Listing.of(AdminResults.await(admin.listTopics(options).names()).stream(), call.given());
+        NamePage listing =
+                NamePage.of(AdminResults.await(admin.listTopics(options).names()).stream(), call.given());
         List<TopicDescription> topics = Topics.existing(admin, listing.names());
         Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, Long> starts =

@@ -22,7 +22,7 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.controller.PeerProbe;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.AdminHttp;
+import io.chronik.server.http.HttpServer;
 import io.chronik.server.http.Site;
 import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.lane.Lanes;
@@ -97,7 +97,7 @@ public final class Node implements AutoCloseable {
     private final Map<String, Integer> ports;
     private final Readiness readiness = new Readiness();
     private final UnaryOperator<RequestHandler> beforeRequests;
-    private volatile @Nullable AdminHttp http;
+    private volatile @Nullable HttpServer http;
     private volatile @Nullable ServingContext inside;
 
     private Node(
@@ -150,7 +150,7 @@ public final class Node implements AutoCloseable {
 
     /// Where HTTP listens, with the port that it has got, unless it is off.
     public Optional<HostPort> httpAddress() {
-        AdminHttp served = http;
+        HttpServer served = http;
         if (served == null) return Optional.empty();
         return config.listeners()
                 .httpAddress()
@@ -351,7 +351,7 @@ public final class Node implements AutoCloseable {
         InetSocketAddress address = ListenerAddresses.toBind(bind, bind.port());
         boolean reachable = address.isUnresolved() || !address.getAddress().isLoopbackAddress();
         http = parts.onStop(
-                AdminHttp.start(address, tls, listener, HttpConfig.of(config.settings()), pages.routes(reachable)));
+                HttpServer.start(address, tls, listener, HttpConfig.of(config.settings()), pages.routes(reachable)));
     }
 
     private NetworkSettings netSettings() {

@@ -2,9 +2,9 @@ package io.chronik.server;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDigest;
-import io.chronik.server.http.AdminHttp.Content;
-import io.chronik.server.http.AdminHttp.Health;
-import io.chronik.server.http.AdminHttp.Page;
+import io.chronik.server.http.HttpServer.Content;
+import io.chronik.server.http.HttpServer.Health;
+import io.chronik.server.http.HttpServer.Page;
 import io.chronik.server.http.Route;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.startup.Readiness;

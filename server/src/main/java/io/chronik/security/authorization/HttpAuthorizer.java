@@ -1,8 +1,8 @@
 package io.chronik.security.authorization;
 
 import io.chronik.server.authorization.Permission;
-import io.chronik.server.http.PageRights;
-import io.chronik.server.http.Visitor;
+import io.chronik.server.http.HttpCredentials;
+import io.chronik.server.http.MonitoringAuthorizer;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -15,7 +15,7 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 /// Authorizes the HTTP endpoints that describe the cluster. They require DESCRIBE on the cluster, either for a user
 /// who sends a password, or for `User:ANONYMOUS` from the client's address.
 record HttpAuthorizer(RequestAuthorizer rights, BiFunction<String, String, Optional<KafkaPrincipal>> logins)
-        implements PageRights {
+        implements MonitoringAuthorizer {
     private static final Permission DESCRIBE = Permission.ofCluster(AclOperation.DESCRIBE);
 
     /// Presents an HTTP request to the authorizer as a DescribeCluster request over plaintext.
@@ -53,10 +53,10 @@ record HttpAuthorizer(RequestAuthorizer rights, BiFunction<String, String, Optio
     }
 
     @Override
-    public Answer of(String path, Visitor visitor) {
+    public Answer of(String path, HttpCredentials visitor) {
         if (!rights.isEnabled()) return Answer.SHOWN;
         KafkaPrincipal who = KafkaPrincipal.ANONYMOUS;
-        Visitor.Login login = visitor.login();
+        HttpCredentials.Login login = visitor.login();
         if (login != null) {
             if (!visitor.isPrivate()) return Answer.NOT_PRIVATE;
             Optional<KafkaPrincipal> known = logins.apply(login.user(), login.password());

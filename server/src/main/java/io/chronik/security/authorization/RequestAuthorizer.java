@@ -17,7 +17,7 @@ import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.fetch.ReadAuthorizer;
-import io.chronik.server.http.PageRights;
+import io.chronik.server.http.MonitoringAuthorizer;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.quorum.ImageListener;
@@ -116,7 +116,7 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
     }
 
     /// The authorizer for HTTP endpoints. `passwords` authenticates a user by name and password.
-    public PageRights pages(BiFunction<String, String, Optional<KafkaPrincipal>> logins) {
+    public MonitoringAuthorizer pages(BiFunction<String, String, Optional<KafkaPrincipal>> logins) {
         return new HttpAuthorizer(this, logins);
     }
 

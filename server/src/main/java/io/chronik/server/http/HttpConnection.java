@@ -1,8 +1,8 @@
 package io.chronik.server.http;
 
-import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.HttpPort.Limits;
 import io.chronik.server.http.HttpPort.Shared;
+import io.chronik.server.http.HttpServer.Content;
 import io.chronik.server.net.tls.Encryption.Mode;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -217,7 +217,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
             Content page = content.get();
             try {
                 BodyStream stream = new BodyStream(channel, () -> lastSentNs = System.nanoTime());
-                Reply.send(page, answered, isLast, Instant.now(), stream);
+                ResponseWriter.send(page, answered, isLast, Instant.now(), stream);
             } finally {
                 page.body().release();
             }

@@ -1,6 +1,6 @@
 package io.chronik.server.http;
 
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.listener.CustomProtocolListener;
 import io.chronik.server.net.tls.Encryption;

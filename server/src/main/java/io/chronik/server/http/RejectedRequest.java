@@ -1,6 +1,6 @@
 package io.chronik.server.http;
 
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 
 /// A request that never reaches a page, because it is malformed or exceeds a limit.
 final class RejectedRequest extends Exception {

@@ -1,9 +1,9 @@
 package io.chronik.server.http;
 
-import io.chronik.server.http.AdminHttp.Page;
+import io.chronik.server.http.HttpServer.Page;
 
 /// A page, and who is answered: everybody who reaches the port, or only who asks under a name that no web page can take
-/// (see [HostCheck]). `restricted`: and only who has the right ([PageRights]).
+/// (see [HostCheck]). `restricted`: and only who has the right ([MonitoringAuthorizer]).
 public record Route(Page page, boolean guarded, boolean restricted) {
     /// For probes and scrapers, which come by whatever name this machine has.
     public static Route open(Page page) {

@@ -1,6 +1,6 @@
 package io.chronik.server.http;
 
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import java.util.Optional;
 
 /// Pages beside the node's own, which decide themselves who sees them. Any thread; may block.

@@ -8,10 +8,10 @@ import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.PageRights;
-import io.chronik.server.http.PageRights.Answer;
-import io.chronik.server.http.Visitor;
-import io.chronik.server.http.Visitor.Login;
+import io.chronik.server.http.HttpCredentials;
+import io.chronik.server.http.HttpCredentials.Login;
+import io.chronik.server.http.MonitoringAuthorizer;
+import io.chronik.server.http.MonitoringAuthorizer.Answer;
 import io.chronik.server.lane.VirtualTime;
 import java.net.InetAddress;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class HttpAuthorizerTest {
-    private static PageRights pages(Map<String, String> settings, AclBinding... acls) {
+    private static MonitoringAuthorizer pages(Map<String, String> settings, AclBinding... acls) {
         RequestAuthorizer authorizer = new RequestAuthorizer(
                 new NodeSettings(new KafkaConfigCatalog(), settings),
                 AllApis.table(),
@@ -42,7 +42,7 @@ class HttpAuthorizerTest {
                 password.equals("right") ? Optional.of(new KafkaPrincipal("User", user)) : Optional.empty());
     }
 
-    private static PageRights guarded(AclBinding... acls) {
+    private static MonitoringAuthorizer guarded(AclBinding... acls) {
         return pages(Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"), acls);
     }
 
@@ -52,9 +52,9 @@ class HttpAuthorizerTest {
                 new AccessControlEntry(principal, host, AclOperation.DESCRIBE, AclPermissionType.ALLOW));
     }
 
-    private static Answer ask(PageRights pages, String from, boolean isPrivate, @Nullable Login login)
+    private static Answer ask(MonitoringAuthorizer pages, String from, boolean isPrivate, @Nullable Login login)
             throws Exception {
-        return pages.of("/metrics", new Visitor(InetAddress.getByName(from), isPrivate, login));
+        return pages.of("/metrics", new HttpCredentials(InetAddress.getByName(from), isPrivate, login));
     }
 
     @Test
@@ -64,14 +64,14 @@ class HttpAuthorizerTest {
 
     @Test
     void aRuleMayLetAScraperInByItsAddress() throws Exception {
-        PageRights pages = guarded(describe("User:ANONYMOUS", "10.0.0.1"));
+        MonitoringAuthorizer pages = guarded(describe("User:ANONYMOUS", "10.0.0.1"));
         assertThat(ask(pages, "10.0.0.1", false, null)).isEqualTo(Answer.SHOWN);
         assertThat(ask(pages, "10.0.0.2", false, null)).isEqualTo(Answer.LOGIN);
     }
 
     @Test
     void aUserNeedsThePasswordAndTheRight() throws Exception {
-        PageRights pages = guarded(describe("User:ann", "*"));
+        MonitoringAuthorizer pages = guarded(describe("User:ann", "*"));
         assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "right"))).isEqualTo(Answer.SHOWN);
         assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "wrong"))).isEqualTo(Answer.LOGIN);
         assertThat(ask(pages, "10.0.0.1", true, new Login("bob", "right"))).isEqualTo(Answer.REFUSED);
@@ -79,7 +79,7 @@ class HttpAuthorizerTest {
 
     @Test
     void aPasswordThatOthersMayHaveReadIsNotLookedAt() throws Exception {
-        PageRights pages = guarded(describe("User:ann", "*"));
+        MonitoringAuthorizer pages = guarded(describe("User:ann", "*"));
         assertThat(ask(pages, "10.0.0.1", false, new Login("ann", "right"))).isEqualTo(Answer.NOT_PRIVATE);
     }
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.tls.Encryption;
 import java.io.IOException;
@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// What RFC 9110 and RFC 9112 require of an origin server. In the requests, `~` stands for the end of a line.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpConformanceTest {
-    private final AdminHttp http;
+    private final HttpServer http;
 
     HttpConformanceTest() throws IOException {
-        http = AdminHttp.start(
+        http = HttpServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Encryption.NONE,
                 NetworkMeter.NONE,

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.AdminHttp.Body;
-import io.chronik.server.http.AdminHttp.Content;
 import io.chronik.server.http.HttpPort.Limits;
+import io.chronik.server.http.HttpServer.Body;
+import io.chronik.server.http.HttpServer.Content;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.NoLeaks;
 import io.chronik.server.net.tls.Encryption;

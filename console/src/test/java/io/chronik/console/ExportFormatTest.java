@@ -6,20 +6,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ExportTest {
+class ExportFormatTest {
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", "+1", "-1+1", "@SUM(A1)", "  =1", "\tx", "\u00a0=1", "＝1"})
     void aFormulaStaysText(String text) {
-        assertThat(Export.cell(text)).isEqualTo("\"'" + text + "\"");
+        assertThat(ExportFormat.cell(text)).isEqualTo("\"'" + text + "\"");
     }
 
     @Test
     void alsoForASpreadsheetThatSplitsElsewhere() {
-        assertThat(Export.cell("a;=1\n@b")).isEqualTo("\"a;'=1\n'@b\"");
+        assertThat(ExportFormat.cell("a;=1\n@b")).isEqualTo("\"a;'=1\n'@b\"");
     }
 
     @Test
     void otherTextIsOnlyQuoted() {
-        assertThat(Export.cell("{\"a\":-1,\n\"b\":\"x=y\"}")).isEqualTo("\"{\"\"a\"\":-1,\n\"\"b\"\":\"\"x=y\"\"}\"");
+        assertThat(ExportFormat.cell("{\"a\":-1,\n\"b\":\"x=y\"}"))
+                .isEqualTo("\"{\"\"a\"\":-1,\n\"\"b\"\":\"\"x=y\"\"}\"");
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isPrivate nobody can have listened: it came over TLS, or from this machine
 /// @param login the name and password that came along (`Authorization: Basic`), not looked at yet
-public record Visitor(
+public record HttpCredentials(
         InetAddress from, boolean isPrivate, @Nullable Login login) {
     public static final String NOT_PRIVATE = "passwords are taken over https only, or from the node's own machine;"
             + " a proxy that terminates TLS must be in " + HttpConfig.TRUSTED_PROXIES + " and send X-Forwarded-Proto";
@@ -24,10 +24,10 @@ public record Visitor(
         }
     }
 
-    public static Visitor of(Request request) {
+    public static HttpCredentials of(Request request) {
         InetAddress from = request.client().address();
         boolean isPrivate = request.client().isEncrypted() || from.isLoopbackAddress();
-        return new Visitor(from, isPrivate, login(request.headers().get("Authorization")));
+        return new HttpCredentials(from, isPrivate, login(request.headers().get("Authorization")));
     }
 
     /// Null for whatever is none.

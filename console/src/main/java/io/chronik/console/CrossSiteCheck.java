@@ -6,8 +6,8 @@ import java.util.Locale;
 
 /// A page from elsewhere can make a browser send requests here, from a machine that is trusted and with a password
 /// that it remembers. None of them is answered.
-final class OtherSites {
-    private OtherSites() {}
+final class CrossSiteCheck {
+    private CrossSiteCheck() {}
 
     static void refuse(Request request, boolean isSafeHost) {
         // Behind TLS the browser has held the name against the certificate.
@@ -27,7 +27,7 @@ final class OtherSites {
         String site = request.header("Sec-Fetch-Site");
         if (!site.isEmpty()) return !site.equals("same-origin") && !site.equals("none");
         // Another site can send this header only after a CORS preflight, which is never granted.
-        if (Entry.isFromPage(request)) return false;
+        if (Authenticator.isFromPage(request)) return false;
         String origin = request.header("Origin").toLowerCase(Locale.ROOT);
         if (origin.isEmpty()) return false;
         String host = String.valueOf(request.client().host()).toLowerCase(Locale.ROOT);

@@ -6,9 +6,9 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpCredentials;
+import io.chronik.server.http.HttpServer.Content;
 import io.chronik.server.http.Request;
-import io.chronik.server.http.Visitor;
 import io.chronik.server.impersonation.Impersonation;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds out who a visitor is. What he may do is not decided here, but by the node that gets each request.
-final class Entry {
-    private static final Logger LOG = LoggerFactory.getLogger(Entry.class);
+final class Authenticator {
+    private static final Logger LOG = LoggerFactory.getLogger(Authenticator.class);
     private static final String BEARER = "Bearer ";
 
     /// Has the session token, or `none`. The page cannot use `Authorization`, which a proxy may need for itself.
@@ -39,13 +39,13 @@ final class Entry {
     private record Unauthenticated(String error, boolean needsLogin) {}
 
     private final ServingContext node;
-    private final Anonymous anonymous;
+    private final AnonymousAccess anonymous;
     private final Sessions sessions = new Sessions();
     private final RejectedPasswords rejectedPasswords = new RejectedPasswords();
 
-    Entry(ServingContext node) {
+    Authenticator(ServingContext node) {
         this.node = node;
-        this.anonymous = Anonymous.of(node.config());
+        this.anonymous = AnonymousAccess.of(node.config());
     }
 
     List<Route> routes() {
@@ -82,8 +82,8 @@ final class Entry {
                 throw new Refusal(401, "the session is over: log in again");
             return user;
         }
-        Visitor visitor = Visitor.of(request);
-        Visitor.Login basic = visitor.login();
+        HttpCredentials visitor = HttpCredentials.of(request);
+        HttpCredentials.Login basic = visitor.login();
         if (basic == null) return Optional.empty();
         if (!mayBeForProxy) return Optional.of(check(request, basic).principal());
         boolean hasNoUsers =
@@ -100,7 +100,8 @@ final class Entry {
         Content json = Content.json(Json.line(new Unauthenticated(reason, true)) + "\n");
         if (isFromPage(request) && request.headers().contains("Authorization"))
             return new Content(403, json.type(), false, Map.of(), json.body());
-        boolean offersBasic = !isFromPage(request) && Visitor.of(request).isPrivate();
+        boolean offersBasic =
+                !isFromPage(request) && HttpCredentials.of(request).isPrivate();
         String schemes =
                 (offersBasic ? "Basic realm=\"Chronik\", charset=\"UTF-8\", " : "") + "Bearer realm=\"Chronik\"";
         return new Content(401, json.type(), false, Map.of("Www-authenticate", schemes), json.body());
@@ -126,8 +127,8 @@ final class Entry {
     }
 
     private Object logIn(Call call) {
-        Visitor.Login login =
-                new Visitor.Login(call.given().text("user"), call.given().text("password"));
+        HttpCredentials.Login login = new HttpCredentials.Login(
+                call.given().text("user"), call.given().text("password"));
         return Map.of("token", sessions.begin(check(call.request(), login), nowMs()));
     }
 
@@ -137,10 +138,10 @@ final class Entry {
     }
 
     static void requirePrivate(Request request) {
-        if (!Visitor.of(request).isPrivate()) throw new Refusal(403, Visitor.NOT_PRIVATE);
+        if (!HttpCredentials.of(request).isPrivate()) throw new Refusal(403, HttpCredentials.NOT_PRIVATE);
     }
 
-    private NodeAuthenticator.SignedIn check(Request request, Visitor.Login login) {
+    private NodeAuthenticator.SignedIn check(Request request, HttpCredentials.Login login) {
         requirePrivate(request);
         Optional<NodeAuthenticator.SignedIn> user = node.logins().signIn(login.user(), login.password());
         if (user.isPresent()) return user.get();
@@ -148,7 +149,7 @@ final class Entry {
         throw new Refusal(401, WRONG_PASSWORD);
     }
 
-    private static void onWrongPassword(Request request, Visitor.Login login, String reason) {
+    private static void onWrongPassword(Request request, HttpCredentials.Login login, String reason) {
         String user = login.user();
         LOG.atWarn()
                 .addKeyValue("listener", "HTTP")

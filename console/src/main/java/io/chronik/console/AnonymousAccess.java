@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Who gets in without a name: nobody whom a listener of clients would turn away or who could reach none. The HTTP port
 /// is often open wider than those, for probes and scrapers.
-enum Anonymous {
+enum AnonymousAccess {
     NOBODY,
     FROM_THIS_MACHINE,
     EVERYBODY;
 
-    static Anonymous of(NodeConfig config) {
+    static AnonymousAccess of(NodeConfig config) {
         List<Listener> listeners = config.listeners().clients();
         if (listeners.stream().anyMatch(listener -> asksForAName(listener, config.settings()))) return NOBODY;
         HostPort http = config.listeners().http();

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AnonymousTest {
+class AnonymousAccessTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -20,14 +20,14 @@ class AnonymousTest {
                 "PLAINTEXT://10.0.0.1:9092 | FROM_THIS_MACHINE",
                 "PLAINTEXT://:9092,SASL_PLAINTEXT://:9094 | NOBODY"
             })
-    void aPortThatIsOpenForScrapersOpensNoMoreThanTheListenersDo(String listeners, Anonymous admitted) {
+    void aPortThatIsOpenForScrapersOpensNoMoreThanTheListenersDo(String listeners, AnonymousAccess admitted) {
         List<String> settings = List.of(
                 "listeners=" + listeners,
                 "sasl.enabled.mechanisms=SCRAM-SHA-256",
                 "chronik.http.listener=0.0.0.0:8080",
                 "chronik.insecure.listener.allow=true");
 
-        assertThat(Anonymous.of(
+        assertThat(AnonymousAccess.of(
                         new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE)))
                 .isEqualTo(admitted);
     }

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Guarded pages answer only who asks for a loopback name, an address, or the configured host, so that a web page whose
 /// name was pointed here (DNS rebinding) reads nothing of them. Tells no internals when something fails.
-public final class AdminHttp implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(AdminHttp.class);
+public final class HttpServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
 
     /// The methods of a page that can only be read.
     public static final String READ_METHODS = "GET, HEAD, OPTIONS";
@@ -96,12 +96,12 @@ public final class AdminHttp implements AutoCloseable {
     private final HostCheck hosts;
     private final TrustedProxies proxies;
     private final String pathPrefix;
-    private final Routes routes;
-    private volatile PageRights rights = PageRights.EVERYBODY;
+    private final RouteTable routes;
+    private volatile MonitoringAuthorizer rights = MonitoringAuthorizer.EVERYBODY;
     private volatile Site site = Site.NONE;
 
-    private AdminHttp(
-            InetSocketAddress address, Encryption encryption, NetworkMeter metrics, HttpConfig config, Routes routes)
+    private HttpServer(
+            InetSocketAddress address, Encryption encryption, NetworkMeter metrics, HttpConfig config, RouteTable routes)
             throws BindFailure {
         List<String> names = new ArrayList<>(config.hosts());
         names.add(address.getHostString());
@@ -113,18 +113,18 @@ public final class AdminHttp implements AutoCloseable {
     }
 
     /// Binds and serves at once. `routes` by path; `/` lists them. Port 0 takes a free one.
-    public static AdminHttp start(
+    public static HttpServer start(
             InetSocketAddress address,
             Encryption encryption,
             NetworkMeter metrics,
             HttpConfig config,
             Map<String, Route> routes)
             throws BindFailure {
-        return new AdminHttp(address, encryption, metrics, config, new Routes(routes));
+        return new HttpServer(address, encryption, metrics, config, new RouteTable(routes));
     }
 
     /// From now on, pages that are for who has the right are shown to nobody else.
-    public void restrict(PageRights now) {
+    public void restrict(MonitoringAuthorizer now) {
         rights = now;
     }
 
@@ -188,13 +188,13 @@ public final class AdminHttp implements AutoCloseable {
         if (route.guarded() && !isSafeHost) return Content.text(403, HostCheck.REJECTION + "\n");
         try {
             if (!route.restricted()) return route.page().content();
-            return switch (rights.of(path, Visitor.of(request))) {
+            return switch (rights.of(path, HttpCredentials.of(request))) {
                 case SHOWN -> route.page().content();
                 case LOGIN ->
                     Content.text(401, "this page is for users who may describe the cluster\n")
                             .with("Www-authenticate", "Basic realm=\"Chronik\", charset=\"UTF-8\"");
                 case REFUSED -> Content.text(403, "this user may not describe the cluster\n");
-                case NOT_PRIVATE -> Content.text(403, Visitor.NOT_PRIVATE + "\n");
+                case NOT_PRIVATE -> Content.text(403, HttpCredentials.NOT_PRIVATE + "\n");
             };
         } catch (IOException | RuntimeException e) {
             LOG.atError().addKeyValue("path", path).setCause(e).log("HTTP page failed");

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides how long scans pause: not at all, unless producers keep this node and its machine busy. Then all scans
 /// together get a small share of the machine. Times are monotonic. Any thread.
-final class Pace {
+final class ScanThrottle {
     private static final double SHARE_WHEN_BUSY = 0.03;
     private static final double BUSY_BYTES_PER_SECOND = 1 << 20;
 
@@ -31,14 +31,14 @@ final class Pace {
     private record Window(long beginNs, long producedBytes) {}
 
     /// `load` is the machine's since it was last asked, from 0 to 1.
-    Pace(int processors, LongSupplier producedBytes, DoubleSupplier load) {
+    ScanThrottle(int processors, LongSupplier producedBytes, DoubleSupplier load) {
         this.processors = processors;
         this.producedBytes = producedBytes;
         this.load = load;
     }
 
-    static Pace ofThisMachine(LongSupplier producedBytes) {
-        return new Pace(
+    static ScanThrottle ofThisMachine(LongSupplier producedBytes) {
+        return new ScanThrottle(
                 Runtime.getRuntime().availableProcessors(),
                 producedBytes,
                 () -> ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getCpuLoad());

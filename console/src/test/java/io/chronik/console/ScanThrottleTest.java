@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PaceTest {
+class ScanThrottleTest {
     private static final long STEP_NS = 5_000_000;
 
     private long nowNs;
@@ -15,7 +15,7 @@ class PaceTest {
     @CsvSource({"0, 0.9, 1, 1", "50e6, 0.1, 1, 1", "200e6, 0.8, 0.05, 0.07"})
     void aScanYieldsOnlyToProducersThatNeedTheMachine(
             double bytesPerSecond, double othersLoad, double least, double most) {
-        Pace pace = new Pace(
+        ScanThrottle pace = new ScanThrottle(
                 2, () -> (long) (bytesPerSecond * (double) nowNs / 1e9), () -> Math.min(1, othersLoad + ownLoad));
         int steps = 2_000;
 

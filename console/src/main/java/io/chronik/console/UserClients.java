@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 
 /// The connections of one visitor to the cluster. Any thread.
-final class Clients implements AutoCloseable {
+final class UserClients implements AutoCloseable {
     private static final int MAX_IDLE_WIRES = 2;
     private static final Duration LAST_CALLS = Duration.ofSeconds(10);
 
@@ -17,7 +17,7 @@ final class Clients implements AutoCloseable {
     private final ArrayDeque<NodeClient> idle = new ArrayDeque<>();
     private boolean isClosed;
 
-    Clients(Map<String, Object> properties) {
+    UserClients(Map<String, Object> properties) {
         this.properties = properties;
         this.admin = Admin.create(properties);
     }

@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 
 /// A semaphore that serves its waiters by rank, the lowest first. Any thread.
-final class Turns {
+final class RankedSemaphore {
     private record Waiter(long rank, long arrival) {}
 
     private final PriorityQueue<Waiter> waiters =
@@ -13,7 +13,7 @@ final class Turns {
     private int free;
     private long arrivals;
 
-    Turns(int count) {
+    RankedSemaphore(int count) {
         free = count;
     }
 

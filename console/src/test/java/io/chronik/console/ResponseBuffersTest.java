@@ -3,7 +3,7 @@ package io.chronik.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.http.AdminHttp.Body;
+import io.chronik.server.http.HttpServer.Body;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class SpoolsTest {
+class ResponseBuffersTest {
     private static final int MIB = 1 << 20;
 
     private static Body bytes(int size) {
@@ -20,7 +20,7 @@ class SpoolsTest {
 
     @Test
     void aResponseComesBackUnchangedFromTheHeapAndFromAFile(@TempDir Path directory) throws IOException {
-        Spools spools = new Spools(MIB, 2 * MIB, directory);
+        ResponseBuffers spools = new ResponseBuffers(MIB, 2 * MIB, directory);
         for (int size : new int[] {0, 1, 16_384, 16_385, MIB, 3 * MIB, 3 * MIB - 7}) {
             byte[] response = new byte[size];
             new Random(size).nextBytes(response);
@@ -37,7 +37,7 @@ class SpoolsTest {
 
     @Test
     void stalledResponsesAreLimitedAndLeaveRoomForSmallOnes(@TempDir Path directory) {
-        Spools spools = new Spools(MIB, 2 * MIB, directory);
+        ResponseBuffers spools = new ResponseBuffers(MIB, 2 * MIB, directory);
         Body stalled = spools.store(bytes(2 * MIB));
 
         assertThatThrownBy(() -> spools.store(bytes(2 * MIB))).hasMessageContainingAll("busy", "2 MiB");
@@ -49,7 +49,7 @@ class SpoolsTest {
 
     @Test
     void aTemporaryDirectoryIsNeededOnlyWhenTheHeapShareIsUsedUp(@TempDir Path directory) {
-        Spools spools = new Spools(MIB, 2 * MIB, directory.resolve("missing"));
+        ResponseBuffers spools = new ResponseBuffers(MIB, 2 * MIB, directory.resolve("missing"));
 
         assertThatThrownBy(() -> spools.store(bytes(2 * MIB))).hasMessageContaining("java.io.tmpdir");
         spools.store(bytes(MIB)).release();

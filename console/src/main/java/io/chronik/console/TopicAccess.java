@@ -16,13 +16,13 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /// The partitions of one topic, as a visitor reads them.
-record TopicLogs(TopicDescription topic, Map<TopicPartition, Node> leaders, IsolationLevel isolation) {
-    static TopicLogs of(Call call) {
+record TopicAccess(TopicDescription topic, Map<TopicPartition, Node> leaders, IsolationLevel isolation) {
+    static TopicAccess of(Call call) {
         TopicDescription topic = TopicRoutes.named(call);
         boolean committed = call.given()
                 .oneOf("isolation", "read_uncommitted", "read_committed")
                 .equals("read_committed");
-        return new TopicLogs(
+        return new TopicAccess(
                 topic,
                 Topics.leaders(List.of(topic)),
                 committed ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED);
@@ -50,7 +50,7 @@ record TopicLogs(TopicDescription topic, Map<TopicPartition, Node> leaders, Isol
     }
 
     /// Empty when it is deleted, compacted away or no record.
-    Optional<FoundRecord> whole(NodeClient wire, Spot spot, Search.Budget budget) {
+    Optional<FoundRecord> whole(NodeClient wire, RecordPosition spot, Search.Budget budget) {
         TopicPartition partition = partition(spot.partition());
         return Search.first(leader(wire, partition).log(partition), spot.offset(), Integer.MAX_VALUE, budget)
                 .filter(found -> found.offset() == spot.offset());

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The forms in which whole records leave.
-enum Export {
+enum ExportFormat {
     /// As in a page of a search.
     SINGLE,
     /// As `chronik consume` prints them and `--seed` takes them.

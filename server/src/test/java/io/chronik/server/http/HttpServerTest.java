@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.AdminHttp.Content;
-import io.chronik.server.http.AdminHttp.Health;
-import io.chronik.server.http.AdminHttp.Page;
+import io.chronik.server.http.HttpServer.Content;
+import io.chronik.server.http.HttpServer.Health;
+import io.chronik.server.http.HttpServer.Page;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.transport.BindFailure;
@@ -27,12 +27,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class AdminHttpTest {
+class HttpServerTest {
     private static final byte[] METRICS = "m 1\n".getBytes(StandardCharsets.US_ASCII);
     private static final HttpConfig CONFIG = new HttpConfig(List.of("chronik.example"), List.of(), "");
 
     private final AtomicReference<Health> health = new AtomicReference<>(new Health(true, "ok"));
-    private AdminHttp http;
+    private HttpServer http;
 
     @BeforeEach
     void start() throws BindFailure {
@@ -45,7 +45,7 @@ class AdminHttpTest {
                         Route.guarded(() -> {
                             throw new IllegalStateException("secret");
                         }));
-        http = AdminHttp.start(
+        http = HttpServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Encryption.NONE,
                 NetworkMeter.NONE,
@@ -150,8 +150,10 @@ class AdminHttpTest {
 
     @Test
     void theDateIsWrittenAsHttpHasIt() {
-        assertThat(Reply.date(Instant.parse("1994-11-06T08:49:37Z"))).isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
-        assertThat(Reply.date(Instant.parse("2026-12-20T00:00:00Z"))).isEqualTo("Sun, 20 Dec 2026 00:00:00 GMT");
+        assertThat(ResponseWriter.date(Instant.parse("1994-11-06T08:49:37Z")))
+                .isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
+        assertThat(ResponseWriter.date(Instant.parse("2026-12-20T00:00:00Z")))
+                .isEqualTo("Sun, 20 Dec 2026 00:00:00 GMT");
     }
 
     @Test
@@ -187,7 +189,7 @@ class AdminHttpTest {
 
     @Test
     void aTakenPortIsNamed() {
-        assertThatThrownBy(() -> AdminHttp.start(http.address(), Encryption.NONE, NetworkMeter.NONE, CONFIG, Map.of()))
+        assertThatThrownBy(() -> HttpServer.start(http.address(), Encryption.NONE, NetworkMeter.NONE, CONFIG, Map.of()))
                 .isInstanceOf(BindFailure.class)
                 .hasMessageContaining("(listener HTTP): the port is in use");
     }
@@ -198,8 +200,10 @@ class AdminHttpTest {
         http.restrict((path, visitor) -> {
             assertThat(path).isEqualTo("/cluster");
             assertThat(visitor.isPrivate()).isTrue();
-            if (visitor.login() == null) return PageRights.Answer.LOGIN;
-            return visitor.login().password().equals("s:3") ? PageRights.Answer.SHOWN : PageRights.Answer.REFUSED;
+            if (visitor.login() == null) return MonitoringAuthorizer.Answer.LOGIN;
+            return visitor.login().password().equals("s:3")
+                    ? MonitoringAuthorizer.Answer.SHOWN
+                    : MonitoringAuthorizer.Answer.REFUSED;
         });
         // Then
         assertThat(get("/metrics", "localhost")).startsWith("HTTP/1.1 200");

@@ -8,19 +8,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// An offset of a partition. Several are written `0:17,1:4`.
-record Spot(int partition, long offset) {
+record RecordPosition(int partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
 
-    static Spot parse(String text) {
+    static RecordPosition parse(String text) {
         Matcher spot = TEXT.matcher(text);
         if (!spot.matches()) throw new Failure("'" + text + "' is not PARTITION:OFFSET");
-        return new Spot(Integer.parseInt(spot.group(1)), Long.parseLong(spot.group(2)));
+        return new RecordPosition(Integer.parseInt(spot.group(1)), Long.parseLong(spot.group(2)));
     }
 
-    static List<Spot> parseAll(String text) {
+    static List<RecordPosition> parseAll(String text) {
         return text.isEmpty()
                 ? List.of()
-                : Pattern.compile(",").splitAsStream(text).map(Spot::parse).toList();
+                : Pattern.compile(",")
+                        .splitAsStream(text)
+                        .map(RecordPosition::parse)
+                        .toList();
     }
 
     static String text(Map<Integer, Long> offsets) {

@@ -9,16 +9,16 @@ import java.util.stream.Stream;
 
 /// The cluster in one line: `healthy`; `degraded`, all is served with less in reserve; `at risk`, something is not, or
 /// soon will not be.
-record Verdict(String status, List<String> reasons) {
+record HealthSummary(String status, List<String> reasons) {
     private static final double LOW_DISK = 0.10;
     private static final double FULL_DISK = 0.02;
 
-    static Verdict atRisk(String reason) {
-        return new Verdict("at risk", List.of(reason));
+    static HealthSummary atRisk(String reason) {
+        return new HealthSummary("at risk", List.of(reason));
     }
 
     /// `diskFree`: the share of each node's disk.
-    static Verdict of(Health health, boolean hasController, Map<Integer, Double> diskFree) {
+    static HealthSummary of(Health health, boolean hasController, Map<Integer, Double> diskFree) {
         List<String> risks = new ArrayList<>();
         List<String> warnings = new ArrayList<>(health.warnings());
         if (!hasController) risks.add("no controller is elected");
@@ -31,7 +31,7 @@ record Verdict(String status, List<String> reasons) {
                         .add("the disk of node " + node + " is " + (int) (100 - 100 * share) + " % full");
         });
         String served = warnings.isEmpty() ? "healthy" : "degraded";
-        return new Verdict(
+        return new HealthSummary(
                 risks.isEmpty() ? served : "at risk",
                 Stream.concat(risks.stream(), warnings.stream()).toList());
     }

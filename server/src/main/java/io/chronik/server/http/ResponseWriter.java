@@ -1,6 +1,6 @@
 package io.chronik.server.http;
 
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -17,11 +17,11 @@ import java.util.zip.GZIPOutputStream;
 
 /// Sends what a page shows: in chunks, because nobody knows a page's length before it is written. Who speaks
 /// HTTP/1.0 sees the end of a page by the end of the connection.
-final class Reply {
+final class ResponseWriter {
     private static final int GZIP_BUFFER_BYTES = 8192;
     private static final int RETRY_AFTER_S = 1;
 
-    private Reply() {}
+    private ResponseWriter() {}
 
     /// Blocks until the client has taken it; not for an event loop. `isLast`: the connection ends then.
     static void send(Content content, HttpRequest request, boolean isLast, Instant now, BodyStream to)

@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The pages by their paths. A proxy may have put a prefix before a path, so the end of it counts.
-final class Routes {
+final class RouteTable {
     private final Map<String, Route> byPath;
 
-    Routes(Map<String, Route> byPath) {
+    RouteTable(Map<String, Route> byPath) {
         this.byPath = new TreeMap<>(byPath);
     }
 

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class ScansTest {
+class ScanSchedulerTest {
     private static final Duration LONG = Duration.ofHours(1);
 
     private final AtomicLong nowNs = new AtomicLong();
-    private final Scans scans = new Scans(256 << 20, new Pace(1, () -> 0, () -> 0), nowNs::get);
+    private final ScanScheduler scans = new ScanScheduler(256 << 20, new ScanThrottle(1, () -> 0, () -> 0), nowNs::get);
     private final List<String> finished = new CopyOnWriteArrayList<>();
 
     private void work(int seconds) {
@@ -26,7 +26,7 @@ class ScansTest {
     private Thread queue(String name, int seconds) {
         int before = scans.waiting();
         Thread request = Thread.startVirtualThread(() -> {
-            try (Scans.Scan scan = scans.begin(LONG, LONG, 1)) {
+            try (ScanScheduler.Scan scan = scans.begin(LONG, LONG, 1)) {
                 work(seconds);
                 scan.onProgress(0);
                 finished.add(name);
@@ -38,7 +38,7 @@ class ScansTest {
 
     @Test
     void aShortPageOvertakesLongSearches() throws InterruptedException {
-        try (Scans.Scan first = scans.begin(LONG, LONG, 1)) {
+        try (ScanScheduler.Scan first = scans.begin(LONG, LONG, 1)) {
             work(20);
             Thread second = queue("second search", 5);
             Thread page = queue("page", 0);
@@ -54,7 +54,7 @@ class ScansTest {
     @Test
     void aSearchThatHoldsTooMuchToBeSuspendedEndsWhenOthersWait() throws InterruptedException {
         Thread page;
-        try (Scans.Scan search = scans.begin(LONG, LONG, 1)) {
+        try (ScanScheduler.Scan search = scans.begin(LONG, LONG, 1)) {
             work(1);
             assertThat(search.allowsStep(0, 100 << 20)).isTrue();
             work(1);
@@ -70,15 +70,15 @@ class ScansTest {
 
     @Test
     void aScanOfLargeDataDelaysOnlyOtherScansOfLargeData() {
-        try (Scans.Scan large = scans.begin(LONG, LONG, 1)) {
+        try (ScanScheduler.Scan large = scans.begin(LONG, LONG, 1)) {
             assertThat(large.allowsLargeData()).isTrue();
 
-            try (Scans.Scan next = scans.begin(Duration.ZERO, LONG, 1)) {
+            try (ScanScheduler.Scan next = scans.begin(Duration.ZERO, LONG, 1)) {
                 assertThat(next.allowsLargeData()).isFalse();
                 assertThatThrownBy(() -> next.awaitLargeData(0)).hasMessageContainingAll("busy", "2 MiB");
             }
         }
-        try (Scans.Scan later = scans.begin(Duration.ZERO, LONG, 1)) {
+        try (ScanScheduler.Scan later = scans.begin(Duration.ZERO, LONG, 1)) {
             later.awaitLargeData(0);
             assertThat(later.allowsLargeData()).isTrue();
         }

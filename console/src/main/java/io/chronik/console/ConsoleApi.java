@@ -3,7 +3,7 @@ package io.chronik.console;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.AdminHttp.Content;
+import io.chronik.server.http.HttpServer.Content;
 import io.chronik.server.http.Request;
 import io.chronik.server.impersonation.Impersonation;
 import java.time.Duration;
@@ -16,22 +16,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The routes under `/v1`, and what stands before all of them.
-final class Api {
-    private static final Logger LOG = LoggerFactory.getLogger(Api.class);
+final class ConsoleApi {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleApi.class);
     private static final int READY_CHECKS = 10;
     private static final Duration READY_CHECK_INTERVAL = Duration.ofMillis(100);
 
     private final ServingContext node;
-    private final Entry entry;
+    private final Authenticator entry;
     private final ClientPool clients = new ClientPool();
-    private final Spools spools = Spools.forHeap(Runtime.getRuntime().maxMemory());
+    private final ResponseBuffers spools =
+            ResponseBuffers.forHeap(Runtime.getRuntime().maxMemory());
     private final List<Route> routes;
 
-    Api(ServingContext node) {
+    ConsoleApi(ServingContext node) {
         this.node = node;
-        this.entry = new Entry(node);
-        Scans scans =
-                new Scans(Runtime.getRuntime().maxMemory(), Pace.ofThisMachine(node.producedBytes()), System::nanoTime);
+        this.entry = new Authenticator(node);
+        ScanScheduler scans = new ScanScheduler(
+                Runtime.getRuntime().maxMemory(), ScanThrottle.ofThisMachine(node.producedBytes()), System::nanoTime);
         this.routes = Stream.of(
                         entry.routes(),
                         new ClusterRoutes(node).routes(),
@@ -51,7 +52,7 @@ final class Api {
                 routes.stream().filter(route -> route.match(path).isPresent()).toList();
         if (found.isEmpty()) return Optional.empty();
         try {
-            OtherSites.refuse(request, isSafeHost);
+            CrossSiteCheck.refuse(request, isSafeHost);
             return Optional.of(found.stream()
                     .filter(route -> route.method().equals(request.isRead() ? "GET" : request.method()))
                     .findFirst()
@@ -74,7 +75,7 @@ final class Api {
     }
 
     private Content run(Route route, Request request, Map<String, String> inPath) {
-        OtherSites.requireJson(request);
+        CrossSiteCheck.requireJson(request);
         if (route.kind() == Route.Kind.CHANGES && entry.isReadOnly())
             throw new Refusal(403, "this console is read-only (chronik.console)");
         Optional<Impersonation> visitor =
@@ -103,7 +104,7 @@ final class Api {
         Optional<String> obstacle = node.obstacle().get();
         if (refusal.status() == 503 && obstacle.isPresent())
             return new NotReady(node.config().nodeId(), obstacle.get()).rejection();
-        if (refusal.status() == 401) return Entry.challenge(request, reason);
+        if (refusal.status() == 401) return Authenticator.challenge(request, reason);
         Content error = Content.error(request.path(), refusal.status(), reason);
         return refusal.status() == 415 ? error.with("Accept", "application/json") : error;
     }

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.chronik.server.http.AdminHttp.Body;
+import io.chronik.server.http.HttpServer.Body;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -16,9 +16,10 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/// Holds responses until their clients have read them, so that a slow client occupies neither a turn of [Scans] nor an
+/// Holds responses until their clients have read them, so that a slow client occupies neither a turn of [ScanScheduler]
+/// nor an
 /// unbounded part of the heap. Responses share some heap; what does not fit goes to temporary files. Any thread.
-final class Spools {
+final class ResponseBuffers {
     private static final int BLOCK_BYTES = 16 << 10;
     private static final int HEAP_SHARE = 16;
     private static final long MAX_FILE_BYTES = 1L << 30;
@@ -28,15 +29,15 @@ final class Spools {
     private final long fileBytes;
     private final Path directory;
 
-    Spools(long heapBytes, long fileBytes, Path directory) {
+    ResponseBuffers(long heapBytes, long fileBytes, Path directory) {
         this.heapBlocks = new Semaphore(Math.toIntExact(heapBytes / BLOCK_BYTES));
         this.fileBlocks = new Semaphore(Math.toIntExact(fileBytes / BLOCK_BYTES));
         this.fileBytes = fileBytes;
         this.directory = directory;
     }
 
-    static Spools forHeap(long heapBytes) {
-        return new Spools(
+    static ResponseBuffers forHeap(long heapBytes) {
+        return new ResponseBuffers(
                 Math.min(heapBytes / HEAP_SHARE, MAX_FILE_BYTES),
                 MAX_FILE_BYTES,
                 Path.of(System.getProperty("java.io.tmpdir")));

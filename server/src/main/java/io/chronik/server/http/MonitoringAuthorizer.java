@@ -2,8 +2,8 @@ package io.chronik.server.http;
 
 /// Who may see the pages that tell of a cluster's topics and groups. Any thread; may block.
 @FunctionalInterface
-public interface PageRights {
-    PageRights EVERYBODY = (_, _) -> Answer.SHOWN;
+public interface MonitoringAuthorizer {
+    MonitoringAuthorizer EVERYBODY = (_, _) -> Answer.SHOWN;
 
     enum Answer {
         SHOWN,
@@ -14,5 +14,5 @@ public interface PageRights {
         NOT_PRIVATE
     }
 
-    Answer of(String path, Visitor visitor);
+    Answer of(String path, HttpCredentials visitor);
 }

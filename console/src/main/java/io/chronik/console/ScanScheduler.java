@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 ///
 /// One batch can take a large part of a small heap, and a scan that holds such a batch may not be suspendable. So scans
 /// move to a second queue when they meet large data, where they delay only each other.
-final class Scans {
+final class ScanScheduler {
     /// A scan holds a fraction of this at the worst.
     private static final long HEAP_BYTES_PER_TURN = 512L << 20;
 
@@ -29,21 +29,21 @@ final class Scans {
     /// A step that is cut short loses its work, so it may run a little longer than the scan's time.
     private static final long OVERTIME_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private record ScanQueue(String subject, Turns turns, Semaphore suspendedKib) {}
+    private record ScanQueue(String subject, RankedSemaphore turns, Semaphore suspendedKib) {}
 
     private final int turnCount;
     private final ScanQueue small;
     private final ScanQueue large;
-    private final Pace pace;
+    private final ScanThrottle pace;
     private final LongSupplier nowNs;
 
-    Scans(long heapBytes, Pace pace, LongSupplier nowNs) {
+    ScanScheduler(long heapBytes, ScanThrottle pace, LongSupplier nowNs) {
         int suspendedKib = Math.clamp(heapBytes / HEAP_SHARE_OF_SUSPENDED / 1024, 0, 1 << 20);
         this.turnCount = Math.clamp(heapBytes / HEAP_BYTES_PER_TURN, 1, MAX_TURNS);
-        this.small = new ScanQueue("records", new Turns(turnCount), new Semaphore(suspendedKib));
+        this.small = new ScanQueue("records", new RankedSemaphore(turnCount), new Semaphore(suspendedKib));
         this.large = new ScanQueue(
                 "more than " + (Search.SMALL_BYTES >> 20) + " MiB at once",
-                new Turns(turnCount),
+                new RankedSemaphore(turnCount),
                 new Semaphore(suspendedKib));
         this.pace = pace;
         this.nowNs = nowNs;
