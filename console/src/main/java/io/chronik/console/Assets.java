@@ -3,19 +3,28 @@ package io.chronik.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.http.HttpServer.Content;
+import io.chronik.server.http.AccessLevel;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.Route;
+import io.chronik.server.http.Route.BodyType;
+import io.chronik.server.http.protocol.Request;
+import io.chronik.server.http.protocol.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The files of the page, from the jars. They are the same for everybody and tell nothing of a cluster.
+/// Serves the console's static files from the class path. They are the same for all users and reveal nothing about the
+/// cluster, so they are public.
 final class Assets {
+    private static final String PREFIX = "/console/";
+    private static final String INDEX = "index.html";
     private static final String WEB_JARS = "/META-INF/resources/webjars/";
     private static final Map<String, String> LIBRARIES = Map.of(
             "lib/preact.js",
@@ -30,9 +39,8 @@ final class Assets {
             Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
     private static final Pattern NAME = Pattern.compile("(?:[a-z]+/)?[a-z-]+\\.(html|js|css|svg)");
 
-    private static final String INDEX = "index.html";
-
-    /// Nothing comes from elsewhere, goes elsewhere or frames the page, and no text becomes markup.
+    /// The page loads nothing from other sites, sends nothing to them, cannot be framed, and cannot turn text into
+    /// markup.
     private static final Map<String, String> HEADERS = Map.of(
             "Content-security-policy",
             "default-src 'self'; script-src 'self' '" + inlineScriptHash() + "'; base-uri 'none'; form-action 'none';"
@@ -42,6 +50,48 @@ final class Assets {
 
     private Assets() {}
 
+    static Response index() {
+        return find(INDEX).orElseThrow();
+    }
+
+    static List<Route> routes() {
+        Parameter file = Parameter.text("file", "The name of the file.");
+        Parameter directory = Parameter.text("directory", "`pages` or `lib`.");
+        return List.of(route("{file}", file), route("{directory}/{file}", directory, file));
+    }
+
+    private static Route route(String pattern, Parameter... parameters) {
+        return Route.get(PREFIX + pattern, AccessLevel.PUBLIC, "Returns a static file of the console.")
+                .with(parameters)
+                .onlyIf(request -> find(request).isPresent())
+                .raw(
+                        TYPES.values().stream().sorted().map(BodyType::of).toList(),
+                        call -> find(call.request()).orElseThrow());
+    }
+
+    private static Optional<Response> find(Request request) {
+        return find(request.path().substring(PREFIX.length()));
+    }
+
+    private static Optional<Response> find(String name) {
+        Matcher known = NAME.matcher(name);
+        if (!known.matches()) return Optional.empty();
+        return body(name)
+                .map(body -> new Response(200, TYPES.get(known.group(1)) + "; charset=utf-8", true, HEADERS, body));
+    }
+
+    private static Optional<Response.Body> body(String name) {
+        if (name.equals(PageRegistry.MODULE))
+            return Optional.of(out ->
+                    out.write(PageRegistry.module(Assets.class.getClassLoader()).getBytes(UTF_8)));
+        return Optional.ofNullable(Assets.class.getResource(LIBRARIES.getOrDefault(name, name)))
+                .map(file -> out -> {
+                    try (InputStream in = file.openStream()) {
+                        in.transferTo(out);
+                    }
+                });
+    }
+
     private static String inlineScriptHash() {
         try (InputStream in = requireNonNull(Assets.class.getResourceAsStream(INDEX))) {
             String script = new String(in.readAllBytes(), UTF_8).replaceFirst("(?s).*?<script>(.*?)</script>.*", "$1");
@@ -50,20 +100,5 @@ final class Assets {
         } catch (IOException | NoSuchAlgorithmException e) {
             throw new IllegalStateException("cannot read " + INDEX, e);
         }
-    }
-
-    static Content index() {
-        return find(INDEX).orElseThrow();
-    }
-
-    static Optional<Content> find(String name) {
-        Matcher known = NAME.matcher(name);
-        if (!known.matches()) return Optional.empty();
-        return Optional.ofNullable(Assets.class.getResource(LIBRARIES.getOrDefault(name, name)))
-                .map(file -> new Content(200, TYPES.get(known.group(1)) + "; charset=utf-8", true, HEADERS, out -> {
-                    try (InputStream in = file.openStream()) {
-                        in.transferTo(out);
-                    }
-                }));
     }
 }

@@ -2,27 +2,28 @@ package io.chronik.console;
 
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.HttpServer;
-import io.chronik.server.http.HttpServer.Content;
-import io.chronik.server.http.Request;
-import io.chronik.server.http.Site;
+import io.chronik.server.http.AccessLevel;
+import io.chronik.server.http.Route;
+import io.chronik.server.http.Route.BodyType;
+import io.chronik.server.http.Router;
+import io.chronik.server.http.protocol.HttpError;
+import io.chronik.server.http.protocol.Request;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The console of a node, from the moment its HTTP port is open. It costs nothing until somebody comes.
+/// Adds the console to a node. This is the only class of the console that is loaded before somebody opens it.
 public final class Console {
-    static final String SETTING = "chronik.console";
+    private static final String SETTING = "chronik.console";
+    private static final List<String> API_PATHS = List.of(
+            "/v1/session", "/v1/overview", "/v1/nodes", "/v1/topics", "/v1/groups", "/v1/transactions", "/v1/security");
 
-    private static final String ASSETS = "/console/";
+    private final boolean isReadOnly;
+    private volatile @Nullable ServingContext node;
 
-    private final int nodeId;
-    private @Nullable ServingContext node;
-    private @Nullable ConsoleApi api;
-
-    private Console(int nodeId) {
-        this.nodeId = nodeId;
+    private Console(boolean isReadOnly) {
+        this.isReadOnly = isReadOnly;
     }
 
     /// Empty where it is turned off.
@@ -30,40 +31,31 @@ public final class Console {
         return config.settings()
                 .text(SETTING)
                 .filter(mode -> !mode.equals("off"))
-                .map(_ -> new Console(config.nodeId()));
+                .map(mode -> new Console(mode.equals("read-only")));
     }
 
-    /// Until [#onStarted], the routes only report the `obstacle` that the node is waiting for.
-    public Site site(Supplier<Optional<String>> obstacle) {
-        return (request, isSafeHost) -> request.path().startsWith("/v1/")
-                ? route(request, isSafeHost, obstacle)
-                : asset(request)
-                        .map(file -> request.isRead() ? file : Content.allowing(request, HttpServer.READ_METHODS));
+    public void addRoutes(Router router) {
+        if (isReadOnly) router.rejectWrites("this console is read-only (" + SETTING + ")");
+        router.add(
+                List.of(Route.get("/", AccessLevel.PUBLIC, "Returns the console's page to a client that accepts HTML.")
+                        .onlyIf(Console::acceptsHtml)
+                        .raw(List.of(BodyType.of("text/html")), _ -> Assets.index())));
+        // Lambdas, because a method reference would load its class now.
+        router.addLazily(List.of("/console"), () -> Assets.routes());
+        router.addLazily(API_PATHS, () -> ConsoleApi.routes(router, this::started, isReadOnly));
     }
 
-    public synchronized void onStarted(ServingContext started) {
+    public void onStarted(ServingContext started) {
         node = started;
     }
 
-    private Optional<Content> route(Request request, boolean isSafeHost, Supplier<Optional<String>> obstacle) {
-        ConsoleApi routes = api();
-        if (routes != null) return routes.answer(request, isSafeHost);
-        if (request.path().startsWith("/v1/metadata/")) return Optional.empty(); // The node's own.
-        NotReady notReady = new NotReady(nodeId, obstacle.get().orElse("starting"));
-        boolean isOverview = request.isRead() && request.path().equals("/v1/overview");
-        return Optional.of(isOverview ? notReady.overview() : notReady.rejection());
+    private static boolean acceptsHtml(Request request) {
+        return request.header("Accept").toLowerCase(Locale.ROOT).contains("text/html");
     }
 
-    private static Optional<Content> asset(Request request) {
-        String path = request.path();
-        if (path.equals("/")
-                && request.header("Accept").toLowerCase(Locale.ROOT).contains("text/html"))
-            return Optional.of(Assets.index());
-        return path.startsWith(ASSETS) ? Assets.find(path.substring(ASSETS.length())) : Optional.empty();
-    }
-
-    private synchronized @Nullable ConsoleApi api() {
-        if (api == null && node != null) api = new ConsoleApi(node);
-        return api;
+    private ServingContext started() {
+        ServingContext started = node;
+        if (started == null) throw new HttpError(503, "this node is still starting");
+        return started;
     }
 }

@@ -2,29 +2,22 @@
 import { request, setToken, useData, useNews } from "./api.js";
 import { oneLine, setCommandSession } from "./format.js";
 import { Dialog, Opener } from "./forms.js";
-import { Group } from "./pages/group.js";
-import { Groups } from "./pages/groups.js";
 import { Login } from "./pages/login.js";
-import { Nodes } from "./pages/nodes.js";
-import { Overview } from "./pages/overview.js";
-import { Security } from "./pages/security.js";
-import { Topic } from "./pages/topic.js";
-import { Topics } from "./pages/topics.js";
-import { Transactions } from "./pages/transactions.js";
 import { Button, Facts, Loaded, Tabs, Toned } from "./parts.js";
 import { go, href, usePlace } from "./place.js";
+import pages from "./registered-pages.js";
 import { tags, useLayoutEffect, useState, view } from "./view.js";
 
 const { h1, header, main, span } = tags;
 
-const SECTIONS = [
-  { path: "", title: "Overview", key: "o", all: Overview },
-  { path: "topics", title: "Topics", key: "t", all: Topics, one: Topic },
-  { path: "groups", title: "Groups", key: "g", all: Groups, one: Group },
-  { path: "nodes", title: "Nodes", key: "n", all: Nodes },
-  { path: "transactions", title: "Transactions", key: "x", all: Transactions },
-  { path: "security", title: "Security", key: "s", all: Security },
-];
+// The node generates registered-pages.js from the pages that features list in their jars (PageRegistry.java). Each has:
+//   path    the first segment of its URL
+//   title   its entry in the navigation
+//   key     its shortcut, typed after "g"
+//   order   its position in the navigation
+//   list    the view at #/PATH
+//   detail  optionally, the view at #/PATH/NAME and #/PATH/NAME/TAB
+const SECTIONS = pages.toSorted((one, other) => one.order - other.order);
 const DARK_SYSTEM = matchMedia("(prefers-color-scheme: dark)");
 const THEME = "chronik-theme";
 const ANONYMOUS = "chronik-anonymous";
@@ -86,7 +79,7 @@ const Frame = view(() => {
   const session = useData("session", { once: true });
   setCommandSession(session.data);
   const section = SECTIONS.find((each) => each.path === first);
-  const page = (name === undefined ? section?.all : section?.one) ?? (() => h1("There is no such page"));
+  const page = (name === undefined ? section?.list : section?.detail) ?? (() => h1("There is no such page"));
   useLayoutEffect(() => {
     document.title = `${oneLine(name ?? section?.title ?? "?")} · Chronik`;
     document.querySelector("main").focus({ preventScroll: true });

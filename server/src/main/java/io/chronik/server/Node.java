@@ -2,6 +2,7 @@ package io.chronik.server;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.security.HttpUsers;
 import io.chronik.security.SecurityServices;
 import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.security.sasl.NodeAuthenticator;
@@ -23,7 +24,8 @@ import io.chronik.server.controller.PeerProbe;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.HttpServer;
-import io.chronik.server.http.Site;
+import io.chronik.server.http.Router;
+import io.chronik.server.http.auth.AnonymousAccess;
 import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.liveness.LoadAwareClock;
@@ -71,8 +73,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +97,7 @@ public final class Node implements AutoCloseable {
     private final Map<String, Integer> ports;
     private final Readiness readiness = new Readiness();
     private final UnaryOperator<RequestHandler> beforeRequests;
+    private final Router router;
     private volatile @Nullable HttpServer http;
     private volatile @Nullable ServingContext inside;
 
@@ -109,6 +110,7 @@ public final class Node implements AutoCloseable {
         this.config = config;
         this.ports = ports;
         this.onFatal = onFatal;
+        this.router = new Router(config.nodeId(), readiness::obstacle);
     }
 
     /// Returns when the node serves. Blocks for the disk.
@@ -122,20 +124,21 @@ public final class Node implements AutoCloseable {
     /// With something that stands before the requests of all clients, such as the faults that a test asks for.
     public static Node start(
             NodeConfig config, Consumer<Throwable> onFatal, UnaryOperator<RequestHandler> beforeRequests) {
-        return start(config, onFatal, beforeRequests, _ -> Site.NONE);
+        return start(config, onFatal, beforeRequests, _ -> {});
     }
 
-    /// HTTP serves `site` too, from before the node is ready. The site is given what the node is waiting for.
+    /// `addRoutes` is called before the HTTP port opens.
     public static Node start(
             NodeConfig config,
             Consumer<Throwable> onFatal,
             UnaryOperator<RequestHandler> beforeRequests,
-            Function<Supplier<Optional<String>>, Site> site) {
+            Consumer<Router> addRoutes) {
         Map<String, Integer> ports = StartChecks.freePorts(config);
         StartChecks.dataDirectory(config);
         Node node = new Node(config, ports, onFatal, beforeRequests);
         try {
-            node.open(site.apply(node.readiness::obstacle));
+            addRoutes.accept(node.router);
+            node.open();
             return node;
         } catch (Exception failure) {
             node.close();
@@ -161,7 +164,7 @@ public final class Node implements AutoCloseable {
         return requireNonNull(inside);
     }
 
-    private void open(Site site) throws Exception {
+    private void open() throws Exception {
         config.notices().forEach(notice -> LOG.atWarn().log(notice));
         NodeMetricsSource state = new NodeMetricsSource(config);
         NodeMetrics metrics = new NodeMetrics(state);
@@ -172,8 +175,7 @@ public final class Node implements AutoCloseable {
             sasl = NodeAuthenticator.readConfig(config);
             tls = NodeTls.open(config, strands, metrics.certificates());
             // Before all that takes time, and the last to close: who watches the process sees what it waits for.
-            serveHttp(new NodePages(state, metrics, readiness, failed::get), tls.http(), metrics.network());
-            if (http != null) http.show(site);
+            serveHttp(new NodeRoutes(state, metrics, readiness, failed::get), tls.http(), metrics.network());
         } finally {
             parts.onStop(strands);
         }
@@ -243,7 +245,7 @@ public final class Node implements AutoCloseable {
                 new SecurityServices(config, sasl, ground.tls(), metadata, table, strands.lane("audit"), metrics));
         NodeAuthenticator logins = security.authenticator();
         // Before there is a page that tells of the cluster.
-        if (http != null) http.restrict(security.requestAuthorizer().pages(logins::byPassword));
+        router.authorizeMonitoringWith(security.requestAuthorizer().pages(logins::byPassword));
         NodeCoordinators coordinators =
                 parts.onStop(NodeCoordinators.of(ground, replicas, metadata, addresses, security.topicAuthorizer()));
         InternalClient way = new InternalClient(
@@ -296,6 +298,8 @@ public final class Node implements AutoCloseable {
 
         NodeApis apis = new NodeApis(ground, metadata, replicas, addresses, coordinators, watch, quorum.identity());
         membership.admitThrough(takeClients(apis, security));
+        router.authenticateWith(
+                new HttpUsers(logins, security.requestAuthorizer(), metadata::image), AnonymousAccess.of(config));
         watch.start();
         readiness.dependsOn(entrance::obstacle);
         parts.onStop(membership);
@@ -345,13 +349,13 @@ public final class Node implements AutoCloseable {
         return network;
     }
 
-    private void serveHttp(NodePages pages, HttpTls tls, NetworkMeter listener) throws BindFailure {
+    private void serveHttp(NodeRoutes routes, HttpTls tls, NetworkMeter listener) throws BindFailure {
         HostPort bind = config.listeners().http();
         if (bind == null) return;
         InetSocketAddress address = ListenerAddresses.toBind(bind, bind.port());
         boolean reachable = address.isUnresolved() || !address.getAddress().isLoopbackAddress();
-        http = parts.onStop(
-                HttpServer.start(address, tls, listener, HttpConfig.of(config.settings()), pages.routes(reachable)));
+        router.add(routes.routes(reachable));
+        http = parts.onStop(HttpServer.start(address, tls, listener, HttpConfig.of(config.settings()), router));
     }
 
     private NetworkSettings netSettings() {

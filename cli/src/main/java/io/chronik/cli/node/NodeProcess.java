@@ -12,7 +12,6 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.server.http.Site;
 import io.chronik.server.impersonation.Impersonation;
 import io.chronik.server.startup.StartFailure;
 import java.io.PrintWriter;
@@ -125,7 +124,7 @@ public final class NodeProcess {
                     config,
                     _ -> end(),
                     UnaryOperator.identity(),
-                    obstacle -> console.map(pages -> pages.site(obstacle)).orElse(Site.NONE));
+                    router -> console.ifPresent(pages -> pages.addRoutes(router)));
             node = started;
             return started;
         } catch (StartFailure failure) {

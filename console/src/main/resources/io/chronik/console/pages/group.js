@@ -19,7 +19,7 @@ import {
 } from "../parts.js";
 import { amend, go, href, stated, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
-import { BEHIND, Trend } from "./groups.js";
+import { BEHIND, Trend } from "./lag.js";
 
 const { a, div, h1, h2 } = tags;
 const TONES = { joined: "good", fenced: "bad", expired: "bad", reset: "warn" };

@@ -1,19 +1,15 @@
 import { useData } from "../api.js";
-import { chronik, oneLine, span } from "../format.js";
+import { chronik } from "../format.js";
 import { UrlField } from "../forms.js";
-import { Command, counted, Loaded, Pager, Stack, Table, Toned } from "../parts.js";
-import { href, withQuery } from "../place.js";
+import { Command, counted, Loaded, Pager, Stack, Table } from "../parts.js";
+import { withQuery } from "../place.js";
 import { tags, view } from "../view.js";
+import { Group } from "./group.js";
+import { BEHIND, GroupLink, Trend } from "./lag.js";
 
-const { a, h1 } = tags;
-const TRENDS = { growing: ["warn", "↗ growing"], shrinking: ["good", "↘ shrinking"], steady: ["soft", "→ steady"] };
+const { h1 } = tags;
 
-export const Trend = ({ trend }) => (trend ? Toned(...TRENDS[trend]) : "–");
-export const GroupLink = ({ group }) =>
-  a({ href: href(["groups", group]) }, group.trim() ? oneLine(group) : `"${oneLine(group)}"`);
-export const BEHIND = ["Behind", ({ lagSeconds }) => span(lagSeconds), "number"];
-
-export const Groups = view(({ query }) =>
+const Groups = view(({ query }) =>
   Stack(
     h1("Groups"),
     UrlField({ title: "Name contains", name: "filter", query }),
@@ -41,3 +37,5 @@ export const Groups = view(({ query }) =>
     Command(chronik("group list")),
   ),
 );
+
+export default { path: "groups", title: "Groups", key: "g", order: 30, list: Groups, detail: Group };

@@ -31,7 +31,7 @@ function Drain(node) {
   );
 }
 
-export const Nodes = view(({ query, session }) =>
+const Nodes = view(({ query, session }) =>
   Stack(
     h1("Nodes"),
     Loaded(useData("nodes"), ({ nodes, may }) => [
@@ -58,3 +58,5 @@ export const Nodes = view(({ query, session }) =>
     Command(`${chronik("node list")}\n${chronik("node check", String(session.node))}`),
   ),
 );
+
+export default { path: "nodes", title: "Nodes", key: "n", order: 40, list: Nodes };

@@ -3,7 +3,7 @@ import { Chart } from "../chart.js";
 import { bytes, chronik, roughly, some, span as timeSpan } from "../format.js";
 import { Command, Loaded, Notice, Soft, Stack } from "../parts.js";
 import { tags, view } from "../view.js";
-import { GroupLink } from "./groups.js";
+import { GroupLink } from "./lag.js";
 
 const { code, div, h1, p, span, strong } = tags;
 const perSecond = (value) => `${bytes(value)}/s`;
@@ -42,7 +42,7 @@ const Behind = (groups = []) =>
       Notice("warn", "Group ", GroupLink(group), ` is ${timeSpan(group.lagSeconds)} behind, and its lag grows`),
     );
 
-export const Overview = view(() => {
+const Overview = view(() => {
   const overview = useData("overview");
   const groups = useData("groups");
   return Stack(
@@ -64,3 +64,5 @@ export const Overview = view(() => {
     Command(chronik("cluster health")),
   );
 });
+
+export default { path: "", title: "Overview", key: "o", order: 10, list: Overview };

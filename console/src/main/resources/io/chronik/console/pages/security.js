@@ -131,7 +131,7 @@ const Rules = (rules, unmatchedHosts, query, allowed) => [
       ),
 ];
 
-export const Security = view(({ query, session }) => {
+const Security = view(({ query, session }) => {
   const isOpen = session.login === "none";
   const loaded = useData(isOpen ? null : "security");
   if (isOpen)
@@ -154,3 +154,5 @@ export const Security = view(({ query, session }) => {
     ]),
   );
 });
+
+export default { path: "security", title: "Security", key: "s", order: 60, list: Security };

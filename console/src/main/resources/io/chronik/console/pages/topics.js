@@ -4,6 +4,7 @@ import { Action, Check, Field, needs, Opener, UrlField, useFields } from "../for
 import { Command, counted, Loaded, Pager, Row, Stack, Table, Toned } from "../parts.js";
 import { go, href, stated, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
+import { Topic } from "./topic.js";
 
 const { a, h1 } = tags;
 
@@ -50,7 +51,7 @@ const Creation = view(() => {
   );
 });
 
-export const Topics = view(({ query, session }) => {
+const Topics = view(({ query, session }) => {
   const { filter, skip, internal } = query;
   return Stack(
     Row(h1("Topics"), Opener("Create a topic", "create", null, { class: "main", ...needs(session) })),
@@ -81,3 +82,5 @@ export const Topics = view(({ query, session }) => {
     query.do === "create" && Creation(),
   );
 });
+
+export default { path: "topics", title: "Topics", key: "t", order: 20, list: Topics, detail: Topic };

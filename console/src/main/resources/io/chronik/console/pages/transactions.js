@@ -29,7 +29,7 @@ const Abort = (name, hangs) =>
     Soft("What it has written never counts.", !hangs && " Its producer is fenced, and has to begin anew."),
   );
 
-export const Transactions = view(({ query, session }) =>
+const Transactions = view(({ query, session }) =>
   Stack(
     h1("Transactions"),
     Soft("Readers of committed records wait at the first record of each one that is open."),
@@ -49,3 +49,5 @@ export const Transactions = view(({ query, session }) =>
     query.do?.startsWith("abort") && Abort(query.on, query.do === "abort-hanging"),
   ),
 );
+
+export default { path: "transactions", title: "Transactions", key: "x", order: 50, list: Transactions };

@@ -1,8 +1,8 @@
 package io.chronik.security.authorization;
 
 import io.chronik.server.authorization.Permission;
-import io.chronik.server.http.HttpCredentials;
-import io.chronik.server.http.MonitoringAuthorizer;
+import io.chronik.server.http.auth.HttpCredentials;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -53,23 +53,23 @@ record HttpAuthorizer(RequestAuthorizer rights, BiFunction<String, String, Optio
     }
 
     @Override
-    public Answer of(String path, HttpCredentials visitor) {
-        if (!rights.isEnabled()) return Answer.SHOWN;
+    public Decision authorize(String path, HttpCredentials visitor) {
+        if (!rights.isEnabled()) return Decision.ALLOWED;
         KafkaPrincipal who = KafkaPrincipal.ANONYMOUS;
         HttpCredentials.Login login = visitor.login();
         if (login != null) {
-            if (!visitor.isPrivate()) return Answer.NOT_PRIVATE;
+            if (!visitor.isPrivate()) return Decision.INSECURE_CONNECTION;
             Optional<KafkaPrincipal> known = logins.apply(login.user(), login.password());
             if (known.isEmpty()) {
                 KafkaPrincipal claimed = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, login.user());
                 rights.logDenial(
                         path, claimed, visitor.from(), DESCRIBE.onCluster(), () -> "unknown user or wrong password");
-                return Answer.LOGIN;
+                return Decision.UNAUTHENTICATED;
             }
             who = known.get();
         }
         if (rights.authorize(DESCRIBE.onCluster(), new HttpRequestContext(who, visitor.from()), path))
-            return Answer.SHOWN;
-        return login == null ? Answer.LOGIN : Answer.REFUSED;
+            return Decision.ALLOWED;
+        return login == null ? Decision.UNAUTHENTICATED : Decision.DENIED;
     }
 }

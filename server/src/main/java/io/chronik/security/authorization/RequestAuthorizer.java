@@ -17,7 +17,7 @@ import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.fetch.ReadAuthorizer;
-import io.chronik.server.http.MonitoringAuthorizer;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.quorum.ImageListener;

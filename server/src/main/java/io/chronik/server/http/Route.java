@@ -1,22 +1,237 @@
 package io.chronik.server.http;
 
-import io.chronik.server.http.HttpServer.Page;
+import io.chronik.server.http.protocol.Request;
+import io.chronik.server.http.protocol.Response;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/// A page, and who is answered: everybody who reaches the port, or only who asks under a name that no web page can take
-/// (see [HostCheck]). `restricted`: and only who has the right ([MonitoringAuthorizer]).
-public record Route(Page page, boolean guarded, boolean restricted) {
-    /// For probes and scrapers, which come by whatever name this machine has.
-    public static Route open(Page page) {
-        return new Route(page, false, false);
+/// One operation of the HTTP API: method, path pattern, access level, description, parameters and handler.
+///
+///     Route.get("/v1/topics/{topic}", AccessLevel.READ, "Describes a topic.")
+///             .with(Parameter.text("topic", "The name of the topic."))
+///             .json(TopicView.class, this::describe)
+///
+/// A handler reports a problem by throwing `HttpError` or `Failure`. The OpenAPI document in `docs/reference` is
+/// generated from these declarations. Immutable.
+public final class Route {
+    /// A form that the body of a successful response can have.
+    ///
+    /// @param record the type that a JSON body is written from; null for other bodies
+    /// @param isArray whether the body is an array of `record`
+    public record BodyType(String mediaType, @Nullable Class<?> record, boolean isArray) {
+        public static BodyType of(String mediaType) {
+            return new BodyType(mediaType, null, false);
+        }
+
+        public static BodyType json(Class<? extends Record> record) {
+            return new BodyType(Response.JSON, record, false);
+        }
     }
 
-    /// For what a browser must not be made to read or to do by a page from elsewhere.
-    public static Route guarded(Page page) {
-        return new Route(page, true, false);
+    /// The body of a route that has nothing to report: `{}`.
+    public record Empty() {}
+
+    private final String method;
+    private final PathPattern path;
+    private final AccessLevel access;
+    private final String description;
+    private final List<Parameter> parameters;
+    private final List<BodyType> bodyTypes;
+    private final ErrorFormat errors;
+    private final @Nullable Predicate<Request> condition;
+    private final boolean allowsAnyPrefix;
+    private final boolean allowsAnyHost;
+    private final @Nullable Function<String, ?> whileNotReady;
+    private final Function<Call, ?> handler;
+
+    private Route(Builder builder, Function<Call, ?> handler) {
+        this.method = builder.method;
+        this.path = builder.path;
+        this.access = builder.access;
+        this.description = builder.description;
+        this.parameters = List.copyOf(builder.parameters);
+        this.bodyTypes = List.copyOf(builder.bodyTypes);
+        this.errors = builder.errors;
+        this.condition = builder.condition;
+        this.allowsAnyPrefix = builder.allowsAnyPrefix;
+        this.allowsAnyHost = builder.allowsAnyHost;
+        this.whileNotReady = builder.whileNotReady;
+        this.handler = handler;
+        for (String name : path.parameterNames())
+            if (parameters.stream().noneMatch(parameter -> parameter.name().equals(name)))
+                throw new IllegalArgumentException("route " + this + " does not declare its parameter " + name);
     }
 
-    /// Tells of the cluster.
-    public Route forWhoMay() {
-        return new Route(page, guarded, true);
+    /// Also serves HEAD.
+    public static Builder get(String path, AccessLevel access, String description) {
+        return new Builder("GET", path, access, description);
+    }
+
+    public static Builder post(String path, AccessLevel access, String description) {
+        return new Builder("POST", path, access, description);
+    }
+
+    public static Builder put(String path, AccessLevel access, String description) {
+        return new Builder("PUT", path, access, description);
+    }
+
+    public static Builder patch(String path, AccessLevel access, String description) {
+        return new Builder("PATCH", path, access, description);
+    }
+
+    public static Builder delete(String path, AccessLevel access, String description) {
+        return new Builder("DELETE", path, access, description);
+    }
+
+    public String method() {
+        return method;
+    }
+
+    public PathPattern path() {
+        return path;
+    }
+
+    public AccessLevel access() {
+        return access;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    public List<Parameter> parameters() {
+        return parameters;
+    }
+
+    public List<BodyType> bodyTypes() {
+        return bodyTypes;
+    }
+
+    public ErrorFormat errors() {
+        return errors;
+    }
+
+    boolean appliesTo(Request request) {
+        return condition == null || condition.test(request);
+    }
+
+    boolean hasMethodOf(Request request) {
+        return method.equals(request.isRead() ? "GET" : request.method());
+    }
+
+    boolean allowsAnyPrefix() {
+        return allowsAnyPrefix;
+    }
+
+    boolean allowsAnyHost() {
+        return allowsAnyHost;
+    }
+
+    Optional<Object> resultWhileNotReady(String reason) {
+        return Optional.ofNullable(whileNotReady).map(result -> result.apply(reason));
+    }
+
+    /// Returns a [Response], or a value to be sent as JSON.
+    Object handle(Call call) {
+        return handler.apply(call);
+    }
+
+    @Override
+    public String toString() {
+        return method + " " + path;
+    }
+
+    /// Collects the options of a route. The method that takes the handler completes it.
+    public static final class Builder {
+        private final String method;
+        private final PathPattern path;
+        private final AccessLevel access;
+        private final String description;
+        private final List<Parameter> parameters = new ArrayList<>();
+        private final List<BodyType> bodyTypes = new ArrayList<>();
+        private ErrorFormat errors = ErrorFormat.JSON;
+        private @Nullable Predicate<Request> condition;
+        private boolean allowsAnyPrefix;
+        private boolean allowsAnyHost;
+        private @Nullable Function<String, ?> whileNotReady;
+
+        private Builder(String method, String path, AccessLevel access, String description) {
+            this.method = method;
+            this.path = new PathPattern(path);
+            this.access = access;
+            this.description = description;
+        }
+
+        public Builder with(Parameter... more) {
+            return with(List.of(more));
+        }
+
+        public Builder with(List<Parameter> more) {
+            parameters.addAll(more);
+            return this;
+        }
+
+        public Builder errors(ErrorFormat format) {
+            errors = format;
+            return this;
+        }
+
+        /// Other requests are handled as if this route did not exist.
+        public Builder onlyIf(Predicate<Request> test) {
+            condition = test;
+            return this;
+        }
+
+        /// Also serves the route below any path prefix that a proxy adds, and with a trailing slash. Only for probes
+        /// and metrics: a proxy that publishes one path would otherwise publish the route too (ADR 0066).
+        public Builder allowAnyPrefix() {
+            allowsAnyPrefix = true;
+            return this;
+        }
+
+        /// Skips the `Host` check of [AccessLevel#MONITORING] (ADR 0046).
+        public Builder allowAnyHost() {
+            allowsAnyHost = true;
+            return this;
+        }
+
+        /// While the node is not ready, responds with `result` of the reason instead of status 503. During startup
+        /// this response is sent without authentication.
+        public <T extends Record> Builder whileNotReady(Class<T> type, Function<String, T> result) {
+            bodyTypes.add(BodyType.json(type));
+            whileNotReady = result;
+            return this;
+        }
+
+        public <T extends Record> Route json(Class<T> type, Function<Call, T> handler) {
+            return build(List.of(BodyType.json(type)), handler);
+        }
+
+        public <T extends Record> Route jsonArray(Class<T> element, Function<Call, List<T>> handler) {
+            return build(List.of(new BodyType(Response.JSON, element, true)), handler);
+        }
+
+        /// Responds with `{}`.
+        public Route action(Consumer<Call> handler) {
+            return json(Empty.class, call -> {
+                handler.accept(call);
+                return new Empty();
+            });
+        }
+
+        /// For a handler that builds the response itself, with a body of one of these types.
+        public Route raw(List<BodyType> types, Function<Call, Response> handler) {
+            return build(types, handler);
+        }
+
+        private Route build(List<BodyType> types, Function<Call, ?> handler) {
+            bodyTypes.addAll(0, types);
+            return new Route(this, handler);
+        }
     }
 }

@@ -1,29 +1,124 @@
 package io.chronik.server.http;
 
-import java.util.Collection;
+import io.chronik.server.http.protocol.Request;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The pages by their paths. A proxy may have put a prefix before a path, so the end of it counts.
+/// The registered routes. No request can match two of them with the same method, so the order in which features
+/// register does not matter. Thread-safe.
 final class RouteTable {
-    private final Map<String, Route> byPath;
+    record Match(Route route, Map<String, String> pathValues) {}
 
-    RouteTable(Map<String, Route> byPath) {
-        this.byPath = new TreeMap<>(byPath);
-    }
+    /// Routes that are built on first use. The group reserves its path prefixes when it is added, which is how
+    /// conflicts between features are found at startup without loading their classes.
+    private static final class LazyGroup {
+        private final List<PathPattern> prefixes;
+        private final Supplier<List<Route>> factory;
+        private @Nullable List<Route> routes;
 
-    Collection<String> paths() {
-        return byPath.keySet();
-    }
-
-    @Nullable
-    Route find(String path) {
-        String asked = path.length() > 1 && path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-        for (int slash = asked.indexOf('/'); slash >= 0; slash = asked.indexOf('/', slash + 1)) {
-            Route route = byPath.get(asked.substring(slash));
-            if (route != null) return route;
+        LazyGroup(List<PathPattern> prefixes, Supplier<List<Route>> factory) {
+            this.prefixes = prefixes;
+            this.factory = factory;
         }
-        return null;
+
+        boolean reserves(String path) {
+            return prefixes.stream().anyMatch(prefix -> (path + "/").startsWith(prefix + "/"));
+        }
+
+        synchronized List<Route> routes() {
+            if (routes == null) {
+                List<Route> built = new ArrayList<>();
+                for (Route route : factory.get()) {
+                    if (!reserves(route.path().toString()))
+                        throw new IllegalStateException("route " + route + " is outside its prefixes " + prefixes);
+                    addUnique(built, route);
+                }
+                routes = built;
+            }
+            return routes;
+        }
+    }
+
+    private final List<Route> routes = new CopyOnWriteArrayList<>();
+    private final List<LazyGroup> groups = new CopyOnWriteArrayList<>();
+
+    synchronized void add(Route route) {
+        for (LazyGroup group : groups) group.prefixes.forEach(prefix -> requireOutside(route.path(), prefix));
+        addUnique(routes, route);
+    }
+
+    synchronized void addLazily(List<String> pathPrefixes, Supplier<List<Route>> factory) {
+        List<PathPattern> prefixes = pathPrefixes.stream().map(PathPattern::new).toList();
+        for (PathPattern prefix : prefixes) {
+            for (Route route : routes) requireOutside(route.path(), prefix);
+            for (LazyGroup group : groups) {
+                for (PathPattern reserved : group.prefixes) {
+                    requireOutside(prefix, reserved);
+                    requireOutside(reserved, prefix);
+                }
+            }
+        }
+        groups.add(new LazyGroup(prefixes, factory));
+    }
+
+    private static void addUnique(List<Route> known, Route route) {
+        for (Route other : known)
+            if (other.method().equals(route.method()) && other.path().overlaps(route.path()))
+                throw new IllegalStateException("route " + route + " conflicts with route " + other);
+        known.add(route);
+    }
+
+    private static void requireOutside(PathPattern path, PathPattern prefix) {
+        if (path.mayStartWith(prefix))
+            throw new IllegalStateException("path " + path + " conflicts with the routes below " + prefix);
+    }
+
+    /// Builds all lazy groups.
+    List<Route> all() {
+        return Stream.concat(routes.stream(), groups.stream().flatMap(group -> group.routes().stream()))
+                .toList();
+    }
+
+    /// The paths of probes and metrics, which `/` and status 404 list.
+    List<String> probePaths() {
+        return routes.stream()
+                .filter(Route::allowsAnyPrefix)
+                .map(route -> route.path().toString())
+                .sorted()
+                .toList();
+    }
+
+    /// The routes for the request's path, whatever their method.
+    List<Match> find(Request request) {
+        String path = request.path();
+        List<Route> candidates = routes;
+        for (LazyGroup group : groups) if (group.reserves(path)) candidates = group.routes();
+        List<Match> matches = match(candidates, path, request);
+        return matches.isEmpty() ? findBelowAnyPrefix(request) : matches;
+    }
+
+    private List<Match> findBelowAnyPrefix(Request request) {
+        List<Route> candidates = routes.stream().filter(Route::allowsAnyPrefix).toList();
+        String path = request.path().replaceFirst("/$", "");
+        for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+            List<Match> matches = match(candidates, path.substring(slash), request);
+            if (!matches.isEmpty()) return matches;
+        }
+        return List.of();
+    }
+
+    private static List<Match> match(List<Route> candidates, String path, Request request) {
+        List<Match> matches = new ArrayList<>();
+        for (Route route : candidates)
+            route.path()
+                    .match(path)
+                    .filter(_ -> route.appliesTo(request))
+                    .ifPresent(values -> matches.add(new Match(route, values)));
+        return matches;
     }
 }

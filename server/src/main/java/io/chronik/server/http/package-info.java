@@ -1,6 +1,11 @@
-/// The HTTP port: /metrics, /livez, /readyz, /v1/metadata/digest, and the console as a `Site`.
+/// The node's HTTP server and the one router that all features share.
 ///
-/// `HttpConnection` turns bytes into requests; `HttpServer` finds the client behind a proxy, and the page.
+/// A feature declares [Route]s and adds them to the [Router]. The router handles what routes have in common: path
+/// matching, access control, readiness, parameters, JSON responses and error responses. A handler only does its own
+/// work, on a virtual thread, and may block.
+///
+/// The `protocol` package turns bytes into requests and enforces the limits on size, time and connections. The `auth`
+/// package identifies the user. Start reading at [Route], then [Router].
 @NullMarked
 package io.chronik.server.http;
 

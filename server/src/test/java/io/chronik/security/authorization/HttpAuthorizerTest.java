@@ -8,10 +8,10 @@ import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
-import io.chronik.server.http.HttpCredentials;
-import io.chronik.server.http.HttpCredentials.Login;
-import io.chronik.server.http.MonitoringAuthorizer;
-import io.chronik.server.http.MonitoringAuthorizer.Answer;
+import io.chronik.server.http.auth.HttpCredentials;
+import io.chronik.server.http.auth.HttpCredentials.Login;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
+import io.chronik.server.http.auth.MonitoringAuthorizer.Decision;
 import io.chronik.server.lane.VirtualTime;
 import java.net.InetAddress;
 import java.util.List;
@@ -52,35 +52,35 @@ class HttpAuthorizerTest {
                 new AccessControlEntry(principal, host, AclOperation.DESCRIBE, AclPermissionType.ALLOW));
     }
 
-    private static Answer ask(MonitoringAuthorizer pages, String from, boolean isPrivate, @Nullable Login login)
+    private static Decision ask(MonitoringAuthorizer pages, String from, boolean isPrivate, @Nullable Login login)
             throws Exception {
-        return pages.of("/metrics", new HttpCredentials(InetAddress.getByName(from), isPrivate, login));
+        return pages.authorize("/metrics", new HttpCredentials(InetAddress.getByName(from), isPrivate, login));
     }
 
     @Test
     void everybodySeesThemWhereRulesDoNotCount() throws Exception {
-        assertThat(ask(pages(Map.of()), "10.0.0.1", false, null)).isEqualTo(Answer.SHOWN);
+        assertThat(ask(pages(Map.of()), "10.0.0.1", false, null)).isEqualTo(Decision.ALLOWED);
     }
 
     @Test
     void aRuleMayLetAScraperInByItsAddress() throws Exception {
         MonitoringAuthorizer pages = guarded(describe("User:ANONYMOUS", "10.0.0.1"));
-        assertThat(ask(pages, "10.0.0.1", false, null)).isEqualTo(Answer.SHOWN);
-        assertThat(ask(pages, "10.0.0.2", false, null)).isEqualTo(Answer.LOGIN);
+        assertThat(ask(pages, "10.0.0.1", false, null)).isEqualTo(Decision.ALLOWED);
+        assertThat(ask(pages, "10.0.0.2", false, null)).isEqualTo(Decision.UNAUTHENTICATED);
     }
 
     @Test
     void aUserNeedsThePasswordAndTheRight() throws Exception {
         MonitoringAuthorizer pages = guarded(describe("User:ann", "*"));
-        assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "right"))).isEqualTo(Answer.SHOWN);
-        assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "wrong"))).isEqualTo(Answer.LOGIN);
-        assertThat(ask(pages, "10.0.0.1", true, new Login("bob", "right"))).isEqualTo(Answer.REFUSED);
+        assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "right"))).isEqualTo(Decision.ALLOWED);
+        assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "wrong"))).isEqualTo(Decision.UNAUTHENTICATED);
+        assertThat(ask(pages, "10.0.0.1", true, new Login("bob", "right"))).isEqualTo(Decision.DENIED);
     }
 
     @Test
     void aPasswordThatOthersMayHaveReadIsNotLookedAt() throws Exception {
         MonitoringAuthorizer pages = guarded(describe("User:ann", "*"));
-        assertThat(ask(pages, "10.0.0.1", false, new Login("ann", "right"))).isEqualTo(Answer.NOT_PRIVATE);
+        assertThat(ask(pages, "10.0.0.1", false, new Login("ann", "right"))).isEqualTo(Decision.INSECURE_CONNECTION);
     }
 
     @Test

@@ -4,7 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.HttpServer.Content;
+import io.chronik.server.http.protocol.Request;
+import io.chronik.server.http.protocol.Response;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.tls.Encryption;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
@@ -27,22 +27,29 @@ class HttpConformanceTest {
     private final HttpServer http;
 
     HttpConformanceTest() throws IOException {
+        Router router = new Router(1, Optional::empty);
+        router.add(List.of(
+                Route.get("/page", AccessLevel.MONITORING, "").raw(List.of(), _ -> Response.text(200, "the page")),
+                Route.get("/echo", AccessLevel.PUBLIC, "").raw(List.of(), HttpConformanceTest::echo),
+                Route.post("/echo", AccessLevel.PUBLIC, "").raw(List.of(), HttpConformanceTest::echo)));
         http = HttpServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Encryption.NONE,
                 NetworkMeter.NONE,
                 new HttpConfig(List.of(), List.of(), "/kafka"),
-                Map.of("/page", Route.guarded(() -> Content.text(200, "the page"))));
-        http.show((request, _) -> request.path().equals("/echo")
-                ? Optional.of(Content.text(
-                        200,
-                        "query=%s a=%s size=%d body=%.9s"
-                                .formatted(
-                                        request.query(),
-                                        request.header("A"),
-                                        request.body().remaining(),
-                                        UTF_8.decode(request.body()))))
-                : Optional.empty());
+                router);
+    }
+
+    private static Response echo(Call call) {
+        Request request = call.request();
+        return Response.text(
+                200,
+                "query=%s a=%s size=%d body=%.9s"
+                        .formatted(
+                                request.query(),
+                                request.header("A"),
+                                request.body().remaining(),
+                                UTF_8.decode(request.body())));
     }
 
     @AfterAll

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.config.HttpConfig;
-import io.chronik.server.http.HttpServer.Content;
-import io.chronik.server.http.HttpServer.Health;
-import io.chronik.server.http.HttpServer.Page;
+import io.chronik.server.http.auth.MonitoringAuthorizer.Decision;
+import io.chronik.server.http.protocol.Response;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.transport.BindFailure;
-import io.netty.handler.codec.http.DefaultHttpHeaders;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -18,10 +16,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,26 +28,34 @@ class HttpServerTest {
     private static final byte[] METRICS = "m 1\n".getBytes(StandardCharsets.US_ASCII);
     private static final HttpConfig CONFIG = new HttpConfig(List.of("chronik.example"), List.of(), "");
 
-    private final AtomicReference<Health> health = new AtomicReference<>(new Health(true, "ok"));
+    private final Router router = new Router(1, Optional::empty);
     private HttpServer http;
 
     @BeforeEach
     void start() throws BindFailure {
-        Map<String, Route> pages = Map.of(
-                "/readyz", Route.open(Page.check(health::get)),
-                "/metrics", Route.guarded(() -> Content.large("text/plain", out -> out.write(METRICS))),
-                "/v1/metadata/digest", Route.guarded(() -> Content.json("{\"appliedIndex\":7}")),
-                "/cluster", Route.guarded(() -> Content.json("{}")).forWhoMay(),
-                "/broken",
-                        Route.guarded(() -> {
-                            throw new IllegalStateException("secret");
-                        }));
+        router.add(List.of(
+                probe("/readyz", AccessLevel.PUBLIC, _ -> Response.text(200, "ok")),
+                probe(
+                        "/metrics",
+                        AccessLevel.MONITORING,
+                        _ -> Response.compressible("text/plain", out -> out.write(METRICS))),
+                probe("/v1/metadata/digest", AccessLevel.MONITORING, _ -> Response.text(200, "digest")),
+                probe("/broken", AccessLevel.MONITORING, _ -> {
+                    throw new IllegalStateException("secret");
+                })));
         http = HttpServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Encryption.NONE,
                 NetworkMeter.NONE,
                 CONFIG,
-                pages);
+                router);
+    }
+
+    private static Route probe(String path, AccessLevel access, Function<Call, Response> handler) {
+        return Route.get(path, access, "")
+                .allowAnyPrefix()
+                .errors(ErrorFormat.TEXT)
+                .raw(List.of(), handler);
     }
 
     @AfterEach
@@ -72,26 +77,17 @@ class HttpServerTest {
     }
 
     @Test
-    void pagesAreServedByExactPathAndListedAtTheRoot() throws Exception {
+    void probesAreServedByExactPathAndListedAtTheRoot() throws Exception {
         assertThat(get("/metrics", "localhost")).startsWith("HTTP/1.1 200").contains("m 1\n");
         assertThat(get("/metrics?name[]=x", "localhost")).startsWith("HTTP/1.1 200");
         assertThat(get("/", "localhost")).contains("/metrics\n/readyz\n/v1/metadata/digest");
-        assertThat(get("/v1/metadata/digest", "localhost"))
-                .contains("application/json")
-                .contains("{\"appliedIndex\":7}");
+        assertThat(get("/v1/metadata/digest", "localhost")).contains("digest");
         assertThat(get("/metrics/x", "localhost")).startsWith("HTTP/1.1 404");
         assertThat(get("/../etc/passwd", "localhost")).startsWith("HTTP/1.1 404");
     }
 
     @Test
-    void aFailedCheckIsServiceUnavailable() throws Exception {
-        assertThat(get("/readyz", "localhost")).startsWith("HTTP/1.1 200").contains("ok");
-        health.set(new Health(false, "recovering"));
-        assertThat(get("/readyz", "localhost")).startsWith("HTTP/1.1 503").contains("recovering");
-    }
-
-    @Test
-    void guardedPagesAnswerOnlyNamesThatCannotBeRebound() throws Exception {
+    void monitoringRoutesRejectNamesThatCanBeRebound() throws Exception {
         for (String host : List.of(
                 "localhost:8080",
                 "localhost.:8080",
@@ -109,7 +105,7 @@ class HttpServerTest {
     }
 
     @Test
-    void openPagesAnswerAnyName() throws Exception {
+    void publicRoutesAllowAnyHostName() throws Exception {
         for (String host : List.of("chronik-0.chronik.default.svc.cluster.local:8080", "node-1", "node_1.", ""))
             assertThat(get("/readyz", host)).as(host).startsWith("HTTP/1.1 200");
     }
@@ -123,7 +119,7 @@ class HttpServerTest {
     }
 
     @Test
-    void largePagesAreCompressedForWhoAsks() throws Exception {
+    void metricsAreCompressedOnRequest() throws Exception {
         HttpURLConnection scrape = (HttpURLConnection)
                 URI.create("http://127.0.0.1:" + http.address().getPort() + "/metrics")
                         .toURL()
@@ -131,29 +127,6 @@ class HttpServerTest {
         scrape.setRequestProperty("Accept-Encoding", "gzip");
         assertThat(new GZIPInputStream(scrape.getInputStream()).readAllBytes()).isEqualTo(METRICS);
         assertThat(scrape.getContentEncoding()).isEqualTo("gzip");
-    }
-
-    @Test
-    void onlyWhoNamesGzipAndDoesNotRefuseItGetsIt() {
-        for (String asks : List.of("gzip", "deflate, GZIP;q=0.5", "br;q=1.0,x-gzip", "*"))
-            assertThat(gzip(asks, true)).as(asks).isTrue();
-        for (String refuses :
-                List.of("", "identity", "gzip;q=0", "gzip; q=0.000", "deflate", "*, gzip;q=0", "gzip;q=0.1, identity"))
-            assertThat(gzip(refuses, true)).as(refuses).isFalse();
-        assertThat(gzip("gzip", false)).isFalse();
-        assertThat(gzip("gzip, identity;q=0", false)).isTrue();
-    }
-
-    private static boolean gzip(String accepted, boolean isLarge) {
-        return AcceptedCoding.gzip(new DefaultHttpHeaders().add("Accept-Encoding", accepted), isLarge);
-    }
-
-    @Test
-    void theDateIsWrittenAsHttpHasIt() {
-        assertThat(ResponseWriter.date(Instant.parse("1994-11-06T08:49:37Z")))
-                .isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
-        assertThat(ResponseWriter.date(Instant.parse("2026-12-20T00:00:00Z")))
-                .isEqualTo("Sun, 20 Dec 2026 00:00:00 GMT");
     }
 
     @Test
@@ -168,7 +141,7 @@ class HttpServerTest {
     }
 
     @Test
-    void aFailingPageTellsNoInternals() throws Exception {
+    void aFailingHandlerRevealsNoInternals() throws Exception {
         assertThat(get("/broken", "localhost"))
                 .startsWith("HTTP/1.1 500")
                 .doesNotContain("secret")
@@ -189,31 +162,29 @@ class HttpServerTest {
 
     @Test
     void aTakenPortIsNamed() {
-        assertThatThrownBy(() -> HttpServer.start(http.address(), Encryption.NONE, NetworkMeter.NONE, CONFIG, Map.of()))
+        assertThatThrownBy(() -> HttpServer.start(http.address(), Encryption.NONE, NetworkMeter.NONE, CONFIG, router))
                 .isInstanceOf(BindFailure.class)
                 .hasMessageContaining("(listener HTTP): the port is in use");
     }
 
     @Test
-    void pagesAboutTheClusterAreForWhoMay() throws Exception {
+    void monitoringRoutesNeedAuthorization() throws Exception {
         // Given
-        http.restrict((path, visitor) -> {
-            assertThat(path).isEqualTo("/cluster");
-            assertThat(visitor.isPrivate()).isTrue();
-            if (visitor.login() == null) return MonitoringAuthorizer.Answer.LOGIN;
-            return visitor.login().password().equals("s:3")
-                    ? MonitoringAuthorizer.Answer.SHOWN
-                    : MonitoringAuthorizer.Answer.REFUSED;
+        router.authorizeMonitoringWith((path, credentials) -> {
+            assertThat(path).isEqualTo("/metrics");
+            assertThat(credentials.isPrivate()).isTrue();
+            if (credentials.login() == null) return Decision.UNAUTHENTICATED;
+            return credentials.login().password().equals("s:3") ? Decision.ALLOWED : Decision.DENIED;
         });
         // Then
-        assertThat(get("/metrics", "localhost")).startsWith("HTTP/1.1 200");
-        assertThat(get("/cluster", "localhost")).startsWith("HTTP/1.1 401").contains("Www-authenticate: Basic ");
-        assertThat(get("/cluster", "localhost\r\nAuthorization: Basic YW5uOnM6Mw=="))
+        assertThat(get("/readyz", "localhost")).startsWith("HTTP/1.1 200");
+        assertThat(get("/metrics", "localhost")).startsWith("HTTP/1.1 401").contains("Www-authenticate: Basic ");
+        assertThat(get("/metrics", "localhost\r\nAuthorization: Basic YW5uOnM6Mw=="))
                 .startsWith("HTTP/1.1 200");
-        assertThat(get("/cluster", "localhost\r\nAuthorization: Basic YW5uOg=="))
+        assertThat(get("/metrics", "localhost\r\nAuthorization: Basic YW5uOg=="))
                 .startsWith("HTTP/1.1 403");
-        assertThat(get("/cluster", "localhost\r\nAuthorization: Basic %%%")).startsWith("HTTP/1.1 401");
-        assertThat(get("/cluster", "localhost\r\nAuthorization: Bearer YW5uOnM6Mw=="))
+        assertThat(get("/metrics", "localhost\r\nAuthorization: Basic %%%")).startsWith("HTTP/1.1 401");
+        assertThat(get("/metrics", "localhost\r\nAuthorization: Bearer YW5uOnM6Mw=="))
                 .startsWith("HTTP/1.1 401");
     }
 }

@@ -1,0 +1,123 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.server.http.AccessLevel.WRITE;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.JsonObject;
+import io.chronik.admin.NotFound;
+import io.chronik.admin.group.GroupDetails;
+import io.chronik.admin.group.GroupHistory;
+import io.chronik.admin.group.GroupReader;
+import io.chronik.admin.group.OffsetReset;
+import io.chronik.admin.group.PartitionsArgument;
+import io.chronik.admin.group.ResetTarget;
+import io.chronik.console.client.ClientPool;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.Route;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.common.acl.AclOperation;
+
+/// Consumer groups: their lag, their timeline, and offset resets.
+public record GroupRoutes(ClientPool clients) {
+    /// The time for reading the records whose age is a group's lag in seconds.
+    private static final long READ_BUDGET_MS = 1_000;
+
+    private static final Parameter GROUP =
+            Parameter.text("group", "The group id.").required();
+    private static final List<Parameter> RESET = List.of(
+            GROUP,
+            Parameter.text("to", "The target: `start`, `end`, `undo`, an offset, `shift:N` or `@TIME`.")
+                    .required(),
+            Parameter.text("topic", "`TOPIC` or `TOPIC:PARTITION`. Default: all partitions with a committed offset."));
+
+    private record GroupList(int total, List<GroupDetails> groups) {}
+
+    private record GroupView(
+            GroupDetails group,
+            List<GroupHistory.Event> timeline,
+            List<GroupHistory.Lag> lags,
+            Set<AclOperation> may) {}
+
+    private record ResetPlan(List<OffsetReset.Move> moves) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/groups", READ, "Lists consumer groups with their lag.")
+                        .with(NamePage.PARAMETERS)
+                        .json(GroupList.class, this::list),
+                Route.get("/v1/groups/{group}", READ, "Describes a group, with its timeline and lag history.")
+                        .with(GROUP)
+                        .json(GroupView.class, this::describe),
+                Route.delete("/v1/groups/{group}", WRITE, "Deletes a group and its committed offsets.")
+                        .with(GROUP)
+                        .action(this::delete),
+                Route.get("/v1/groups/{group}/reset", READ, "Previews an offset reset.")
+                        .with(RESET)
+                        .json(ResetPlan.class, call -> reset(call, false)),
+                Route.post("/v1/groups/{group}/reset", WRITE, "Resets the offsets of a group that has no members.")
+                        .with(RESET)
+                        .json(ResetPlan.class, call -> reset(call, true)));
+    }
+
+    private GroupList list(Call call) {
+        Admin admin = clients.admin(call);
+        var listed = admin.listGroups(ListGroupsOptions.forConsumerGroups());
+        NamePage page =
+                NamePage.of(AdminResults.await(listed.all()).stream().map(GroupListing::groupId), call.parameters());
+        var results = admin.describeConsumerGroups(page.names()).describedGroups();
+        List<ConsumerGroupDescription> groups = new ArrayList<>();
+        for (String name : page.names()) {
+            try {
+                groups.add(AdminResults.await(AdminResults.resultFor(name, results)));
+            } catch (Failure e) {
+                // Omit a group that was just deleted, or that the user may list but not describe.
+                if (!NotFound.isErrorResponse(e.getCause())) throw e;
+            }
+        }
+        return new GroupList(page.total(), details(call, groups));
+    }
+
+    private GroupView describe(Call call) {
+        ConsumerGroupDescription group =
+                GroupReader.named(clients.admin(call), call.parameters().text("group"));
+        GroupHistory history = clients.withNodeClient(call, client -> GroupHistory.of(client, group))
+                .orElse(GroupHistory.NONE);
+        return new GroupView(
+                details(call, List.of(group)).getFirst(),
+                history.timeline(),
+                history.lags(),
+                group.authorizedOperations());
+    }
+
+    private List<GroupDetails> details(Call call, List<ConsumerGroupDescription> groups) {
+        return clients.withNodeClient(
+                call, client -> new GroupReader(clients.admin(call), client, READ_BUDGET_MS).details(groups));
+    }
+
+    private void delete(Call call) {
+        AdminResults.await(clients.admin(call)
+                .deleteConsumerGroups(List.of(call.parameters().text("group")))
+                .all());
+    }
+
+    private ResetPlan reset(Call call, boolean applies) {
+        JsonObject parameters = call.parameters();
+        OffsetReset reset = new OffsetReset(clients.admin(call), parameters.text("group"));
+        List<OffsetReset.Move> moves = reset.plan(
+                Call.parsed(parameters.text("to"), text -> ResetTarget.parse(text, Instant.now())),
+                parameters.find("topic").map(text -> Call.parsed(text, PartitionsArgument::parse)).stream()
+                        .toList());
+        if (applies) reset.apply(moves);
+        return new ResetPlan(moves);
+    }
+}

@@ -1,0 +1,155 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.server.http.AccessLevel.WRITE;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.JsonObject;
+import io.chronik.admin.security.ListedAcl;
+import io.chronik.admin.security.UserAdmin;
+import io.chronik.console.client.ClientPool;
+import io.chronik.metadata.security.AclHost;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.Route;
+import io.chronik.server.http.auth.Authenticator;
+import io.chronik.server.http.protocol.HttpError;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+
+/// SCRAM users and ACLs.
+public record SecurityRoutes(ClientPool clients) {
+    private static final Parameter USER =
+            Parameter.text("user", "The user name.").required();
+    private static final Parameter PERMISSION =
+            Parameter.choice("permission", "The effect of the ACL.", "ALLOW", "DENY");
+    private static final Parameter PATTERN =
+            Parameter.choice("pattern", "How `name` is matched.", "LITERAL", "PREFIXED");
+
+    /// The same fields as in a listed ACL.
+    private static final List<Parameter> ACL = List.of(
+            Parameter.text("principal", "The principal, such as `User:ann`.").required(),
+            PERMISSION,
+            Parameter.text("operation", "The operation, such as `READ`.").required(),
+            Parameter.text("resource", "The resource type, such as `TOPIC`.").required(),
+            Parameter.text("name", "The resource name.").required(),
+            PATTERN,
+            Parameter.text("host", "The client's IP address or CIDR range. Default: `*`."));
+
+    private record UserRow(String user, List<String> mechanisms) {}
+
+    /// The host of an ACL that applies to no client.
+    private record UnmatchedHost(String host, String reason) {}
+
+    private record SecurityView(
+            List<UserRow> users, List<ListedAcl> acls, List<UnmatchedHost> unmatchedHosts, Set<AclOperation> may) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/security", READ, "Lists users, ACLs, and the ACL hosts that match no client.")
+                        .json(SecurityView.class, this::list),
+                Route.put("/v1/security/users/{user}", WRITE, "Creates a SCRAM user, or changes the password.")
+                        .with(
+                                USER,
+                                Parameter.text("password", "The new password.").required())
+                        .action(this::setUser),
+                Route.delete("/v1/security/users/{user}", WRITE, "Deletes a user.")
+                        .with(USER)
+                        .action(this::deleteUser),
+                Route.post("/v1/security/acls", WRITE, "Adds an ACL.").with(ACL).action(this::addAcl),
+                Route.delete("/v1/security/acls", WRITE, "Removes an ACL.")
+                        .with(ACL)
+                        .action(this::removeAcl));
+    }
+
+    private SecurityView list(Call call) {
+        Admin admin = clients.admin(call);
+        List<UserRow> users = UserAdmin.all(admin).stream()
+                .map(user -> new UserRow(
+                        user.name(),
+                        user.credentialInfos().stream()
+                                .map(credential -> credential.mechanism().mechanismName())
+                                .toList()))
+                .sorted(Comparator.comparing(UserRow::user))
+                .toList();
+        List<ListedAcl> acls = ListedAcl.sorted(ListedAcl.acls(admin));
+        List<UnmatchedHost> unmatched = acls.stream()
+                .map(ListedAcl::host)
+                .distinct()
+                .flatMap(host -> AclHost.whyNeverMatches(host).map(why -> new UnmatchedHost(host, why)).stream())
+                .toList();
+        return new SecurityView(users, acls, unmatched, clients.clusterOperations(call));
+    }
+
+    private void setUser(Call call) {
+        Authenticator.requirePrivate(call.request());
+        String password = call.parameters().text("password");
+        if (password.isEmpty()) throw new Failure("the password is empty");
+        UserAdmin.replace(
+                clients.admin(call),
+                call.parameters().text("user"),
+                List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512),
+                password);
+    }
+
+    private void deleteUser(Call call) {
+        Admin admin = clients.admin(call);
+        String user = call.parameters().text("user");
+        List<ScramMechanism> mechanisms = UserAdmin.mechanisms(admin, user);
+        if (mechanisms.isEmpty()) throw new HttpError(404, "there is no user " + user);
+        mechanisms.forEach(mechanism -> AdminResults.await(UserAdmin.delete(admin, user, mechanism)));
+    }
+
+    private void addAcl(Call call) {
+        String host = host(call);
+        if (AclHost.rejection(host).isPresent())
+            throw new Failure("host: " + AclHost.whyNeverMatches(host).orElse(host));
+        AdminResults.await(clients.admin(call)
+                .createAcls(List.of(acl(call, AclHost.canonical(host))))
+                .all());
+    }
+
+    /// Looks for the host as given, and then in the form in which [#addAcl] stores it.
+    private void removeAcl(Call call) {
+        String host = host(call);
+        if (!remove(call, host) && !remove(call, AclHost.canonical(host)))
+            throw new HttpError(404, "there is no such ACL");
+    }
+
+    private boolean remove(Call call, String host) {
+        var removed = clients.admin(call).deleteAcls(List.of(acl(call, host).toFilter()));
+        return !AdminResults.await(removed.all()).isEmpty();
+    }
+
+    private static String host(Call call) {
+        return call.parameters().find("host").orElse(AclHost.ANY);
+    }
+
+    private static AclBinding acl(Call call, String host) {
+        JsonObject parameters = call.parameters();
+        ResourceType resource = ResourceType.fromString(parameters.text("resource"));
+        AclOperation operation = AclOperation.fromString(parameters.text("operation"));
+        if (resource.isUnknown() || resource == ResourceType.ANY)
+            throw new Failure("unknown resource type " + parameters.text("resource"));
+        if (operation.isUnknown() || operation == AclOperation.ANY)
+            throw new Failure("unknown operation " + parameters.text("operation"));
+        return new AclBinding(
+                new ResourcePattern(resource, parameters.text("name"), PatternType.valueOf(PATTERN.chosen(call))),
+                new AccessControlEntry(
+                        parameters.text("principal"),
+                        host,
+                        operation,
+                        AclPermissionType.valueOf(PERMISSION.chosen(call))));
+    }
+}

@@ -1,0 +1,68 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.SAME_ORIGIN;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.security.SecurityMode;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.Route;
+import io.chronik.server.http.Router;
+import io.chronik.server.http.auth.Authenticator;
+import io.chronik.server.http.auth.HttpCredentials.Login;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/// Logging in and out. The sessions belong to the router, so a token is valid for the routes of all features.
+public record SessionRoutes(Router router, Supplier<ServingContext> node, boolean isReadOnly) {
+    /// @param login `required`; `offered` if authorization is enabled and anonymous access is allowed; or `none`
+    private record SessionState(
+            @Nullable String user, String login, boolean readOnly, int node, Optional<CommandTarget> commands) {}
+
+    private record SessionToken(String token) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/session", SAME_ORIGIN, "Returns the current user and whether a login is required.")
+                        .json(SessionState.class, this::state),
+                Route.post("/v1/session", SAME_ORIGIN, "Logs in and returns a session token.")
+                        .with(
+                                Parameter.text("user", "The user name.").required(),
+                                Parameter.text("password", "The password.").required())
+                        .json(SessionToken.class, this::logIn),
+                Route.delete("/v1/session", SAME_ORIGIN, "Ends the session.")
+                        .action(call -> router.authenticator().logOut(call.request())));
+    }
+
+    private SessionState state(Call call) {
+        Authenticator authenticator = router.authenticator();
+        String user =
+                authenticator.user(call.request()).map(KafkaPrincipal::getName).orElse(null);
+        String optionalLogin = authenticator.isAuthorizationEnabled() ? "offered" : "none";
+        NodeConfig config = node.get().config();
+        ClusterImage image = node.get().image().get();
+        return new SessionState(
+                user,
+                authenticator.isLoginRequired(call.request()) ? "required" : optionalLogin,
+                isReadOnly,
+                config.nodeId(),
+                CommandTarget.of(
+                        config.listeners(),
+                        image.node(config.nodeId()).map(NodeImage::endpoints).orElse(List.of()),
+                        SecurityMode.of(image.configOf(ClusterImage.ALL_NODES)),
+                        call.request().client(),
+                        user));
+    }
+
+    private SessionToken logIn(Call call) {
+        Login login =
+                new Login(call.parameters().text("user"), call.parameters().text("password"));
+        return new SessionToken(router.authenticator().logIn(call.request(), login));
+    }
+}

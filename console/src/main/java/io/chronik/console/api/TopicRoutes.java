@@ -1,0 +1,173 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.server.http.AccessLevel.WRITE;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.Offsets;
+import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.admin.cluster.TopicDetails;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.console.client.ClientPool;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.Route;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+
+/// Listing, describing, creating, changing and deleting topics. The `records` package has the routes for their
+/// records.
+public record TopicRoutes(ClientPool clients) {
+    public static final Parameter TOPIC =
+            Parameter.text("topic", "The name of the topic.").required();
+
+    /// `records` is the number of offsets in the partitions that have a leader.
+    private record TopicRow(
+            String name,
+            boolean internal,
+            int partitions,
+            int replicas,
+            long records,
+            int offline,
+            int underReplicated) {}
+
+    private record TopicList(int total, List<TopicRow> topics) {}
+
+    private record TopicView(
+            TopicDetails.Summary summary, List<TopicDetails.Partition> partitions, Set<AclOperation> may) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/topics", READ, "Lists topics.")
+                        .with(NamePage.PARAMETERS)
+                        .with(Parameter.of(
+                                "internal", Parameter.Type.BOOLEAN, "Includes internal topics. Default: false."))
+                        .json(TopicList.class, this::list),
+                Route.post("/v1/topics", WRITE, "Creates a topic.")
+                        .with(
+                                TOPIC,
+                                Parameter.integer("partitions", "The number of partitions. Default: the cluster's."),
+                                Parameter.integer("replicas", "The replication factor. Default: the cluster's."),
+                                Parameter.of("configs", Parameter.Type.SETTINGS, "Topic settings by name."))
+                        .action(this::create),
+                Route.get("/v1/topics/{topic}", READ, "Describes a topic and its partitions.")
+                        .with(TOPIC)
+                        .json(TopicView.class, this::describe),
+                Route.get("/v1/topics/{topic}/configs", READ, "Lists the settings of a topic.")
+                        .with(TOPIC)
+                        .jsonArray(TopicDetails.Setting.class, this::settings),
+                Route.patch("/v1/topics/{topic}", WRITE, "Changes the settings of a topic, or adds partitions.")
+                        .with(
+                                TOPIC,
+                                Parameter.integer("partitions", "The new total number of partitions."),
+                                Parameter.of(
+                                        "configs",
+                                        Parameter.Type.SETTINGS,
+                                        "Settings by name. Null restores the default."))
+                        .action(this::alter),
+                Route.delete("/v1/topics/{topic}", WRITE, "Deletes a topic and its records.")
+                        .with(TOPIC)
+                        .action(this::delete));
+    }
+
+    /// Describes the topic that the request names.
+    public static TopicDescription named(Admin admin, Call call) {
+        String name = call.parameters().text(TOPIC.name());
+        return AdminResults.resultFor(name, Topics.named(admin, List.of(name)));
+    }
+
+    private TopicList list(Call call) {
+        Admin admin = clients.admin(call);
+        var options = new ListTopicsOptions()
+                .listInternal(
+                        call.parameters().oneOf("internal", "false", "true").equals("true"));
+        NamePage page = NamePage.of(AdminResults.await(admin.listTopics(options).names()).stream(), call.parameters());
+        List<TopicDescription> topics = Topics.existing(admin, page.names());
+        Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
+        Map<TopicPartition, Long> starts =
+                offsets.startsOfExisting(Topics.leaders(topics).keySet());
+        Map<String, Long> records = new HashMap<>();
+        offsets.endsOfExisting(starts.keySet())
+                .forEach((partition, end) ->
+                        records.merge(partition.topic(), end - AdminResults.resultFor(partition, starts), Long::sum));
+        List<TopicRow> rows = topics.stream()
+                .map(topic -> row(topic, records.getOrDefault(topic.name(), 0L)))
+                .sorted(Comparator.comparing(TopicRow::name))
+                .toList();
+        return new TopicList(page.total(), rows);
+    }
+
+    private static TopicRow row(TopicDescription topic, long records) {
+        PartitionHealth health = PartitionHealth.of(List.of(topic), _ -> 1);
+        return new TopicRow(
+                topic.name(),
+                topic.isInternal(),
+                health.partitions(),
+                TopicDetails.summary(topic).replicas(),
+                records,
+                health.leaderless().size(),
+                health.underReplicated().size());
+    }
+
+    private void create(Call call) {
+        AdminResults.await(clients.admin(call)
+                .createTopics(List.of(Topics.described(call.parameters())))
+                .all());
+    }
+
+    private TopicView describe(Call call) {
+        Admin admin = clients.admin(call);
+        TopicDescription topic = named(admin, call);
+        return new TopicView(
+                TopicDetails.summary(topic), TopicDetails.partitions(admin, topic), topic.authorizedOperations());
+    }
+
+    private List<TopicDetails.Setting> settings(Call call) {
+        Admin admin = clients.admin(call);
+        return TopicDetails.settings(admin, named(admin, call).name());
+    }
+
+    private void alter(Call call) {
+        Admin admin = clients.admin(call);
+        String topic = named(admin, call).name();
+        Optional<Long> partitions = call.parameters().number("partitions", 1, Integer.MAX_VALUE);
+        List<AlterConfigOp> changes = new ArrayList<>();
+        call.parameters()
+                .object("configs")
+                .fields()
+                .forEach((name, value) -> changes.add(new AlterConfigOp(
+                        new ConfigEntry(name, value.orElse("")),
+                        value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
+        if (changes.isEmpty() && partitions.isEmpty())
+            throw new Failure("nothing to change; specify configs or partitions");
+        if (!changes.isEmpty())
+            AdminResults.await(
+                    admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes))
+                            .all());
+        partitions.ifPresent(count ->
+                AdminResults.await(admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(count.intValue())))
+                        .all()));
+    }
+
+    private void delete(Call call) {
+        Admin admin = clients.admin(call);
+        AdminResults.await(
+                admin.deleteTopics(List.of(named(admin, call).name())).all());
+    }
+}

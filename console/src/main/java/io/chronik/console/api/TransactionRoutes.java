@@ -1,0 +1,55 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.server.http.AccessLevel.WRITE;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.transaction.ListedTransaction;
+import io.chronik.admin.transaction.TransactionAborter;
+import io.chronik.admin.transaction.TransactionStart;
+import io.chronik.admin.transaction.TransactionStatus;
+import io.chronik.console.client.ClientPool;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.Route;
+import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
+
+/// Listing and aborting transactions.
+public record TransactionRoutes(ClientPool clients) {
+    private static final int MAX_LISTED = 200;
+    private static final int TIMEOUT_MS = 10_000;
+
+    private record TransactionList(int total, List<ListedTransaction> transactions) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/transactions", READ, "Lists up to " + MAX_LISTED + " transactions, open ones first.")
+                        .json(TransactionList.class, this::list),
+                Route.post("/v1/transactions/abort", WRITE, "Aborts an open or hanging transaction.")
+                        .with(
+                                Parameter.text("transactionalId", "The transactional id of an open transaction."),
+                                Parameter.text("hanging", "Instead, a hanging transaction: `TOPIC:PARTITION@OFFSET`."))
+                        .action(this::abort));
+    }
+
+    private TransactionList list(Call call) {
+        List<ListedTransaction> all = ListedTransaction.ofCluster(clients.admin(call));
+        return new TransactionList(all.size(), all.stream().limit(MAX_LISTED).toList());
+    }
+
+    private void abort(Call call) {
+        Admin admin = clients.admin(call);
+        TransactionAborter aborter = new TransactionAborter(admin, TIMEOUT_MS, false);
+        if (call.parameters().has("hanging")) {
+            TransactionStart start = Call.parsed(call.parameters().text("hanging"), TransactionStart::parse);
+            aborter.checkPartitions(List.of(start));
+            AdminResults.await(aborter.hanging(start));
+        } else {
+            String id = call.parameters().text("transactionalId");
+            var transaction =
+                    AdminResults.await(admin.describeTransactions(List.of(id)).description(id));
+            AdminResults.await(aborter.byId(id, TransactionStatus.of(transaction.state())));
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.chronik.console.client;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.NodeClient;
+import io.chronik.server.http.Call;
+import io.chronik.server.impersonation.Impersonation;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.common.acl.AclOperation;
+
+/// Gives each request Kafka clients that act as its user, from its address. It keeps the clients between requests and
+/// closes idle ones. Thread-safe.
+public final class ClientPool {
+    /// Each user's clients have a thread. Beyond this limit, the least recently used ones are closed.
+    private static final int MAX_USERS = 32;
+
+    private static final Duration MAX_IDLE = Duration.ofMinutes(2);
+    private static final String CLIENT_ID = "chronik-console";
+    private static final String PROTOCOL = "security.protocol";
+
+    private record Entry(UserClients clients, long usedNs) {}
+
+    private final Function<Impersonation, Map<String, Object>> clientProperties;
+
+    /// By client properties, the least recently used first.
+    private final LinkedHashMap<Map<String, Object>, Entry> entries = new LinkedHashMap<>();
+
+    public ClientPool(Function<Impersonation, Map<String, Object>> clientProperties) {
+        this.clientProperties = clientProperties;
+    }
+
+    public Admin admin(Call call) {
+        return clientsOf(call).admin();
+    }
+
+    /// Runs `work` with a connection for requests that Kafka's admin client cannot send.
+    public <T> T withNodeClient(Call call, Function<NodeClient, T> work) {
+        return clientsOf(call).withNodeClient(work);
+    }
+
+    /// The operations that the user is authorized to perform on the cluster resource.
+    public Set<AclOperation> clusterOperations(Call call) {
+        var cluster = admin(call).describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true));
+        return requireNonNullElse(AdminResults.await(cluster.authorizedOperations()), Set.of());
+    }
+
+    private UserClients clientsOf(Call call) {
+        return clientsWith(clientProperties.apply(
+                new Impersonation(call.principal(), call.request().client().address(), CLIENT_ID)));
+    }
+
+    private synchronized UserClients clientsWith(Map<String, Object> properties) {
+        if (entries.isEmpty()) scheduleSweep();
+        // Once the cluster requires TLS, older clients could only fail to reconnect.
+        while (!entries.isEmpty()
+                && !Objects.equals(entries.firstEntry().getKey().get(PROTOCOL), properties.get(PROTOCOL)))
+            closeOldest();
+        Entry known = entries.get(properties);
+        UserClients clients = known == null ? new UserClients(properties) : known.clients;
+        entries.putLast(properties, new Entry(clients, System.nanoTime()));
+        if (entries.size() > MAX_USERS) closeOldest();
+        return clients;
+    }
+
+    private void scheduleSweep() {
+        CompletableFuture.delayedExecutor(MAX_IDLE.toSeconds(), TimeUnit.SECONDS)
+                .execute(this::sweep);
+    }
+
+    private synchronized void sweep() {
+        while (!entries.isEmpty() && System.nanoTime() - entries.firstEntry().getValue().usedNs > MAX_IDLE.toNanos())
+            closeOldest();
+        if (!entries.isEmpty()) scheduleSweep();
+    }
+
+    private void closeOldest() {
+        Thread.startVirtualThread(entries.pollFirstEntry().getValue().clients::close);
+    }
+}

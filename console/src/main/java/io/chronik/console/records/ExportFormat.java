@@ -1,0 +1,100 @@
+package io.chronik.console.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.admin.Json;
+import io.chronik.admin.record.FoundRecord;
+import io.chronik.server.http.protocol.Response;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The formats in which complete records are sent.
+enum ExportFormat {
+    /// One record, with the same fields as in a search result.
+    SINGLE,
+    /// As `chronik consume` prints them and `--seed` takes them.
+    JSON_LINES,
+    /// RFC 4180, for spreadsheets.
+    CSV;
+
+    /// The start of a cell that a spreadsheet would run as a formula, even after white space.
+    private static final Pattern FORMULA = Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\p{C}]*+[=+\\-@＝＋－＠]");
+
+    /// A formula after a semicolon, tab or line break, at which some spreadsheets start a new cell.
+    private static final Pattern INNER_FORMULA = Pattern.compile("([;\\t\\r\\n])(?=[ \"]{0,20}[=+\\-@])");
+
+    String type() {
+        return switch (this) {
+            case SINGLE -> Response.JSON;
+            case JSON_LINES -> "application/x-ndjson";
+            case CSV -> "text/csv; charset=utf-8";
+        };
+    }
+
+    /// Without the byte-order mark, Excel reads CSV in the machine's code page.
+    void begin(OutputStream out) throws IOException {
+        if (this == CSV)
+            out.write("\ufeffpartition,offset,time,key,keyEncoding,value,valueEncoding,headers\r\n".getBytes(UTF_8));
+    }
+
+    void write(String topic, FoundRecord record, OutputStream out) throws IOException {
+        if (this == CSV) out.write(row(record).getBytes(UTF_8));
+        else
+            Response.jsonBody(this == SINGLE ? record : consumed(topic, record)).writeTo(out);
+    }
+
+    private static String row(FoundRecord record) {
+        return record.partition() + "," + record.offset() + "," + Instant.ofEpochMilli(record.timestamp()) + ","
+                + cells(record.key()) + "," + cells(record.value()) + "," + cell(Json.line(headers(record))) + "\r\n";
+    }
+
+    private static String cells(FoundRecord.@Nullable Payload payload) {
+        return payload == null
+                ? ",null"
+                : cell(written(payload)) + (payload.text().isPresent() ? ",text" : ",base64");
+    }
+
+    static String cell(String text) {
+        String inner = INNER_FORMULA.matcher(text).replaceAll("$1'");
+        return "\"" + (FORMULA.matcher(text).lookingAt() ? "'" : "") + inner.replace("\"", "\"\"") + "\"";
+    }
+
+    private static Map<String, @Nullable Object> consumed(String topic, FoundRecord record) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("topic", topic);
+        fields.put("partition", record.partition());
+        fields.put("offset", record.offset());
+        fields.put("timestamp", record.timestamp());
+        put(fields, "key", record.key());
+        put(fields, "value", record.value());
+        fields.put("headers", headers(record));
+        if (record.moreHeaders()) fields.put("moreHeaders", true);
+        return fields;
+    }
+
+    private static List<Object> headers(FoundRecord record) {
+        List<Object> headers = new ArrayList<>();
+        for (FoundRecord.Header header : record.headers()) {
+            Map<String, @Nullable Object> fields = new LinkedHashMap<>(Map.of("key", header.key()));
+            put(fields, "value", header.value());
+            headers.add(fields);
+        }
+        return headers;
+    }
+
+    private static void put(Map<String, @Nullable Object> fields, String name, FoundRecord.@Nullable Payload payload) {
+        fields.put(name, payload == null ? null : written(payload));
+        if (payload != null && payload.text().isEmpty()) fields.put(name + "Encoding", "base64");
+    }
+
+    private static String written(FoundRecord.Payload payload) {
+        return payload.text().or(payload::base64).orElseThrow();
+    }
+}

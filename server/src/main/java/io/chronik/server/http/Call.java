@@ -1,0 +1,88 @@
+package io.chronik.server.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.JsonObject;
+import io.chronik.server.http.protocol.HttpError;
+import io.chronik.server.http.protocol.Request;
+import java.net.URLDecoder;
+import java.nio.charset.CharacterCodingException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/// A request that has been matched to a route and admitted. Used by one thread.
+public final class Call {
+    /// A placeholder for a name that a path cannot hold, such as `..`. The query or the body then has the name.
+    private static final String PLACEHOLDER = "-";
+
+    private final Request request;
+    private final KafkaPrincipal principal;
+    private final List<Parameter> declared;
+    private final Map<String, String> pathValues;
+    private @Nullable JsonObject parameters;
+
+    Call(Request request, KafkaPrincipal principal, List<Parameter> declared, Map<String, String> pathValues) {
+        this.request = request;
+        this.principal = principal;
+        this.declared = declared;
+        this.pathValues = pathValues;
+    }
+
+    public Request request() {
+        return request;
+    }
+
+    /// The authenticated user, or `User:ANONYMOUS`.
+    public KafkaPrincipal principal() {
+        return principal;
+    }
+
+    /// The parameters from the path, the query and the JSON body, in this order of precedence. Only those that the
+    /// route declares are included, so a handler cannot read a parameter that the API reference lacks.
+    public JsonObject parameters() {
+        if (parameters == null) parameters = parse();
+        return parameters;
+    }
+
+    /// Parses the text of a parameter. An `IllegalArgumentException` of the parser becomes status 400.
+    public static <T> T parsed(String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw new Failure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private JsonObject parse() {
+        Map<String, Optional<String>> values = new HashMap<>(body().fields());
+        for (String pair : request.query().split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2)
+                values.put(URLDecoder.decode(parts[0], UTF_8), Optional.of(URLDecoder.decode(parts[1], UTF_8)));
+        }
+        pathValues.forEach((name, value) -> {
+            if (!value.equals(PLACEHOLDER) || !values.containsKey(name)) values.put(name, Optional.of(value));
+        });
+        values.keySet().retainAll(declared.stream().map(Parameter::name).toList());
+        JsonObject all = new JsonObject(values);
+        declared.forEach(parameter -> parameter.checkLength(all));
+        return all;
+    }
+
+    private JsonObject body() {
+        try {
+            return JsonObject.parse(UTF_8.newDecoder()
+                    .decode(request.body().duplicate())
+                    .toString()
+                    .replaceFirst("^\\x{feff}", ""));
+        } catch (CharacterCodingException e) {
+            throw new HttpError(400, "the request body is not valid UTF-8");
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.chronik.server.http;
+
+import io.chronik.admin.Failure;
+import io.chronik.server.http.protocol.HttpError;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/// Chooses the HTTP status of a failed operation by the Kafka error that caused it.
+final class KafkaErrorStatus {
+    private KafkaErrorStatus() {}
+
+    /// A failure without a Kafka error is the client's mistake.
+    static HttpError of(Failure failure) {
+        Throwable cause = failure;
+        while (cause != null && !(cause instanceof ApiException)) cause = cause.getCause();
+        int status = switch (cause) {
+            case AuthorizationException _ -> 403;
+            case UnknownTopicOrPartitionException _, GroupIdNotFoundException _, TransactionalIdNotFoundException _ ->
+                404;
+            case TopicExistsException _, GroupNotEmptyException _ -> 409;
+            case RetriableException _ -> 503;
+            case null, default -> 400;
+        };
+        return new HttpError(status, String.valueOf(failure.getMessage()));
+    }
+}

@@ -1,0 +1,191 @@
+package io.chronik.server.http;
+
+import io.chronik.admin.Failure;
+import io.chronik.server.config.HttpConfig;
+import io.chronik.server.http.RouteTable.Match;
+import io.chronik.server.http.auth.AnonymousAccess;
+import io.chronik.server.http.auth.Authenticator;
+import io.chronik.server.http.auth.CrossSiteCheck;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
+import io.chronik.server.http.auth.UserDirectory;
+import io.chronik.server.http.protocol.HttpError;
+import io.chronik.server.http.protocol.Pause;
+import io.chronik.server.http.protocol.Request;
+import io.chronik.server.http.protocol.Response;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Dispatches the HTTP requests of a node to the routes of all features. Thread-safe.
+///
+/// A request passes these steps, and the first one that fails decides the status:
+///
+///     1 path                                        404
+///     2 API routes: node started, same origin       503, 403
+///     3 method                                      405
+///     4 access level (AccessGate)                   401, 403, 415
+///     5 API routes: preconditions, node ready       412, 503
+///     6 API routes: parameters                      400
+///     7 handler                                     its HttpError, the status of its Kafka error, or 500
+public final class Router {
+    private static final Logger LOG = LoggerFactory.getLogger(Router.class);
+    private static final int READY_CHECKS = 10;
+    private static final Duration READY_CHECK_INTERVAL = Duration.ofMillis(100);
+
+    private final int nodeId;
+    private final Supplier<Optional<String>> notReadyReason;
+    private final RouteTable table = new RouteTable();
+    private final AccessGate gate = new AccessGate();
+    private final ResponseBuffers buffers =
+            ResponseBuffers.forHeap(Runtime.getRuntime().maxMemory());
+
+    /// `notReadyReason` tells why the node serves no Kafka clients at the moment.
+    public Router(int nodeId, Supplier<Optional<String>> notReadyReason) {
+        this.nodeId = nodeId;
+        this.notReadyReason = notReadyReason;
+    }
+
+    /// @throws IllegalStateException if a request could match one of these routes and another one
+    public void add(List<Route> routes) {
+        routes.forEach(table::add);
+    }
+
+    /// Reserves everything at and below `pathPrefixes` for routes that the first such request builds. A feature that
+    /// nobody uses then loads no classes.
+    ///
+    /// @throws IllegalStateException if another route or prefix overlaps one of these prefixes
+    public void addLazily(List<String> pathPrefixes, Supplier<List<Route>> routes) {
+        table.addLazily(pathPrefixes, routes);
+    }
+
+    /// All routes, including those that were not built yet.
+    public List<Route> routes() {
+        return table.all();
+    }
+
+    /// Must be called before a [AccessLevel#MONITORING] route can reveal anything about the cluster.
+    public void authorizeMonitoringWith(MonitoringAuthorizer authorizer) {
+        gate.authorizeMonitoringWith(authorizer);
+    }
+
+    /// Makes the API routes available. Until then they respond with status 503.
+    public void authenticateWith(UserDirectory users, AnonymousAccess anonymous) {
+        gate.authenticateWith(new Authenticator(users, anonymous));
+    }
+
+    /// From now on, all [AccessLevel#WRITE] routes respond with status 403 and this reason.
+    public void rejectWrites(String reason) {
+        gate.rejectWrites(reason);
+    }
+
+    /// For the handlers of API routes, which run only after [#authenticateWith].
+    public Authenticator authenticator() {
+        return gate.authenticator();
+    }
+
+    /// For handlers that build large responses themselves.
+    public ResponseBuffers buffers() {
+        return buffers;
+    }
+
+    /// Never reveals the cause of an unexpected failure to the client.
+    ///
+    /// @param isSafeHost whether the request's host name is safe from DNS rebinding
+    Response respond(Request request, boolean isSafeHost) {
+        List<Match> matches = table.find(request);
+        if (matches.isEmpty()) return request.path().equals("/") ? index(request) : notFound(request);
+        Match match = matches.stream()
+                .filter(each -> each.route().hasMethodOf(request))
+                .findFirst()
+                .orElse(matches.getFirst());
+        Route route = match.route();
+        try {
+            if (route.access().isApi()) {
+                if (!gate.canAuthenticate()) return whileStarting(route, request);
+                CrossSiteCheck.requireSameOrigin(request, isSafeHost);
+            }
+            if (!route.hasMethodOf(request)) return Response.allowing(request, allowedMethods(matches));
+            Object result = run(match, request, gate.admit(route, request, isSafeHost));
+            return result instanceof Response response ? response : json(result);
+        } catch (HttpError error) {
+            return failed(route, error);
+        } catch (Failure failure) {
+            return failed(route, KafkaErrorStatus.of(failure));
+        } catch (RuntimeException e) {
+            LOG.atError().addKeyValue("path", request.path()).setCause(e).log("HTTP request failed");
+            return failed(route, new HttpError(500, "internal error; see the node's log"));
+        }
+    }
+
+    private Response index(Request request) {
+        if (!request.isRead()) return Response.allowing(request, "GET, HEAD, OPTIONS");
+        return Response.text(200, "Chronik\n\n" + String.join("\n", table.probePaths()) + "\n");
+    }
+
+    private Response notFound(Request request) {
+        String reason = "not found; this node serves " + String.join(", ", table.probePaths())
+                + ". Behind a proxy that passes on a path prefix, set " + HttpConfig.PATH_PREFIX;
+        return new HttpError(404, reason).toResponse(request.path());
+    }
+
+    private static String allowedMethods(List<Match> matches) {
+        return matches.stream()
+                .map(match -> match.route().method())
+                .map(method -> method.equals("GET") ? "GET, HEAD" : method)
+                .collect(Collectors.joining(", ", "", ", OPTIONS"));
+    }
+
+    /// Needs no authentication, because it reveals no more than `/readyz`.
+    private Response whileStarting(Route route, Request request) {
+        String reason = notReadyReason.get().orElse("starting");
+        return route.resultWhileNotReady(reason)
+                .filter(_ -> route.hasMethodOf(request))
+                .map(this::json)
+                .orElseGet(() -> route.errors().format(notReady(reason)));
+    }
+
+    private Object run(Match match, Request request, KafkaPrincipal principal) {
+        Route route = match.route();
+        Call call = new Call(request, principal, route.parameters(), match.pathValues());
+        if (!route.access().isApi()) return route.handle(call);
+        if (!request.isRead() && (request.failsIfMatch() || request.failsIfNoneMatch()))
+            throw new HttpError(412, "nothing was changed: this API has no entity tags for If-Match or If-None-Match");
+        if (route.access().needsUser()) {
+            Optional<Object> substitute = notReadyReason.get().flatMap(route::resultWhileNotReady);
+            if (substitute.isPresent()) return substitute.get();
+            awaitReady();
+        }
+        var _ = call.parameters(); // Rejects a malformed body before the handler changes anything.
+        return route.handle(call);
+    }
+
+    /// Waits for a controller failover, but not for a lost quorum, in which a Kafka client would run into its timeout.
+    private void awaitReady() {
+        for (int left = READY_CHECKS; notReadyReason.get().isPresent(); left--) {
+            if (left == 0) throw new HttpError(503, "this node is not ready");
+            Pause.of(READY_CHECK_INTERVAL);
+        }
+    }
+
+    /// Not compressed: whoever can write some records could otherwise guess others from the length of the response.
+    private Response json(Object value) {
+        return new Response(200, Response.JSON, false, Map.of(), buffers.store(Response.jsonBody(value)));
+    }
+
+    /// If the node is not ready, that is the cause of any status 503 and the more useful message.
+    private Response failed(Route route, HttpError error) {
+        Optional<String> reason =
+                error.status() == 503 && route.access().isApi() ? notReadyReason.get() : Optional.empty();
+        return route.errors().format(reason.map(this::notReady).orElse(error));
+    }
+
+    private HttpError notReady(String reason) {
+        return new HttpError(503, "node " + nodeId + " is not ready: " + reason).withDetail("notReady", reason);
+    }
+}

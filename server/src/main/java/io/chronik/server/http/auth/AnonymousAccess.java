@@ -1,0 +1,43 @@
+package io.chronik.server.http.auth;
+
+import io.chronik.server.config.HostPort;
+import io.chronik.server.config.Listener;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.http.protocol.Request.Client;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Who may use the API without authentication: only those who could also use a client listener without it. The HTTP
+/// port is often reachable from more machines than the client listeners are, for probes and scrapers.
+public enum AnonymousAccess {
+    NOBODY,
+    FROM_THIS_MACHINE,
+    EVERYBODY;
+
+    public static AnonymousAccess of(NodeConfig config) {
+        List<Listener> listeners = config.listeners().clients();
+        if (listeners.stream().anyMatch(listener -> requiresAuthentication(listener, config.settings()))) return NOBODY;
+        HostPort http = config.listeners().http();
+        return listeners.stream().anyMatch(listener -> isAsOpen(listener.bind(), http)) ? EVERYBODY : FROM_THIS_MACHINE;
+    }
+
+    private static boolean requiresAuthentication(Listener listener, NodeSettings settings) {
+        return listener.securityProtocol().startsWith("SASL")
+                || settings.ofListener(listener.name())
+                        .text("ssl.client.auth")
+                        .orElse("")
+                        .equals("required");
+    }
+
+    private static boolean isAsOpen(HostPort clients, @Nullable HostPort http) {
+        return clients.isWildcard() || (http != null && clients.host().equals(http.host()));
+    }
+
+    /// A trusted proxy is treated like this machine, because the operator installed it to let others in.
+    boolean admits(Client client) {
+        return this == EVERYBODY
+                || (this == FROM_THIS_MACHINE
+                        && (client.isForwarded() || client.address().isLoopbackAddress()));
+    }
+}

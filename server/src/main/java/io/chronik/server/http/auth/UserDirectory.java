@@ -1,0 +1,19 @@
+package io.chronik.server.http.auth;
+
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/// The cluster's users, as HTTP authentication needs them. Thread-safe.
+public interface UserDirectory {
+    /// @param isValid true until the user is deleted or the password is changed
+    record User(KafkaPrincipal principal, BooleanSupplier isValid) {}
+
+    boolean isAuthorizationEnabled();
+
+    /// Whether the cluster's metadata holds any credentials.
+    boolean hasUsers();
+
+    /// Empty for an unknown user or a wrong password. May block for some milliseconds.
+    Optional<User> authenticate(String name, String password);
+}

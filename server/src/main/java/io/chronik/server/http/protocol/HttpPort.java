@@ -1,0 +1,87 @@
+package io.chronik.server.http.protocol;
+
+import io.chronik.server.net.NetworkMeter;
+import io.chronik.server.net.listener.CustomProtocolListener;
+import io.chronik.server.net.tls.Encryption;
+import io.chronik.server.net.tls.TlsRejections;
+import io.chronik.server.net.transport.BindFailure;
+import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+
+/// A port that serves HTTP, with or without TLS; the first byte of a connection tells which. It limits the number of
+/// connections, the time for a request to arrive, and the time for which a response may stall.
+public final class HttpPort implements AutoCloseable {
+    /// Called on a virtual thread. May block, and must not throw.
+    public interface Handler {
+        Response respond(Request request);
+    }
+
+    /// @param connections the number that is served; a few more are accepted, and get status 503
+    /// @param requestMs the time for a request to arrive, including the TLS handshake
+    /// @param stallMs the time for which a response may make no progress
+    /// @param idleMs the time between two requests
+    public record Limits(int connections, long requestMs, long stallMs, long idleMs) {
+        public static final Limits DEFAULTS = new Limits(200, 10_000, 60_000, 30_000);
+    }
+
+    /// The state that the connections of a port share.
+    record Shared(
+            Limits limits,
+            Encryption encryption,
+            TlsRejections rejections,
+            Handler handler,
+            Executor threads,
+            Semaphore connections,
+            Semaphore bodyBytes) {}
+
+    private static final String LISTENER = "HTTP";
+
+    private final CustomProtocolListener port;
+    private final ExecutorService threads;
+
+    private HttpPort(CustomProtocolListener port, ExecutorService threads) {
+        this.port = port;
+        this.threads = threads;
+    }
+
+    /// Binds the port and starts to serve.
+    public static HttpPort open(
+            InetSocketAddress address, Limits limits, Encryption encryption, NetworkMeter metrics, Handler handler)
+            throws BindFailure {
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        TlsRejections rejections = new TlsRejections(LISTENER, metrics);
+        Shared shared = new Shared(
+                limits,
+                encryption,
+                rejections,
+                handler,
+                threads,
+                new Semaphore(limits.connections),
+                new Semaphore(RequestBody.SHARED_BYTES));
+        CustomProtocolListener port = CustomProtocolListener.open(
+                LISTENER,
+                address,
+                new CustomProtocolListener.Limits(
+                        limits.connections + Math.ceilDiv(limits.connections, 4), limits.requestMs),
+                encryption,
+                rejections,
+                connection -> new HttpConnection(connection, shared).begin());
+        return new HttpPort(port, threads);
+    }
+
+    public InetSocketAddress address() {
+        return port.address();
+    }
+
+    /// Stops at once and aborts the requests in progress.
+    @Override
+    public void close() {
+        port.closeConnections();
+        threads.shutdownNow();
+        threads.close();
+        port.close();
+    }
+}
