@@ -81,7 +81,7 @@
             <goals><goal>compile</goal></goals>
             <configuration>
               <compileSourceRoots><root>${project.basedir}/../..</root></compileSourceRoots>
-              <includes><include>*/src/main/java/**/*.java</include></includes>
+              <includes><include>*/src/main/java/**/*.java</include><include>examples/java/**/*.java</include></includes>
             </configuration>
           </execution>
           <execution>
