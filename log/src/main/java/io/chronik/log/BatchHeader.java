@@ -13,6 +13,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// batchLength counts everything after itself. crc is the CRC-32C of everything from `attributes` to the end, so
 /// base offset and leader epoch can be assigned without touching it.
 final class BatchHeader {
+    static final byte CURRENT_MAGIC = RecordBatch.MAGIC_VALUE_V2;
     static final int SIZE = 61;
 
     /// Bytes before the part that batchLength counts.
@@ -129,7 +130,7 @@ final class BatchHeader {
     /// Whether the header alone can be that of a batch: a length that holds a header, magic 2, a range of offsets.
     static boolean isPlausible(ByteBuffer buffer, int at) {
         return sizeBytes(buffer, at) >= SIZE
-                && magic(buffer, at) == LogSettings.CURRENT_MAGIC
+                && magic(buffer, at) == CURRENT_MAGIC
                 && baseOffset(buffer, at) >= 0
                 && lastOffsetDelta(buffer, at) >= 0
                 && leaderEpoch(buffer, at) >= RecordBatch.NO_PARTITION_LEADER_EPOCH;

@@ -29,7 +29,7 @@ final class BatchRewrite {
         CompressionType type = CompressionType.forId(BatchHeader.compressionId(batch, 0));
         try (RecordBytes records = RecordBytes.of(batch, 0, Caps.NONE);
                 DataOutputStream target = new DataOutputStream(
-                        Compression.of(type).build().wrapForOutput(output, LogSettings.CURRENT_MAGIC))) {
+                        Compression.of(type).build().wrapForOutput(output, BatchHeader.CURRENT_MAGIC))) {
             long shift = BatchHeader.baseTimestamp(batch, 0) - baseTimestamp;
             int count = BatchHeader.recordCount(batch, 0);
             for (int i = 0; i < count; i++) {

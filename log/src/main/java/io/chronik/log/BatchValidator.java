@@ -54,8 +54,8 @@ final class BatchValidator {
         int available = records.remaining();
         if (available <= BatchHeader.MAGIC_AT) return invalid("no record batch");
         byte magic = BatchHeader.magic(records, at);
-        if (magic < 0 || magic > LogSettings.CURRENT_MAGIC) return corrupt("unknown magic " + magic);
-        if (magic < LogSettings.CURRENT_MAGIC) return invalid("record batches of magic " + magic + " are not accepted");
+        if (magic < 0 || magic > BatchHeader.CURRENT_MAGIC) return corrupt("unknown magic " + magic);
+        if (magic < BatchHeader.CURRENT_MAGIC) return invalid("record batches of magic " + magic + " are not accepted");
         long size = BatchHeader.sizeBytes(records, at);
         if (size < BatchHeader.SIZE) return corrupt("batch length too small");
         if (size > available) return invalid("batch cut short: " + size + " bytes declared, " + available + " sent");

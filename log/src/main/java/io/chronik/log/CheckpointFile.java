@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import java.util.zip.CRC32C;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,13 +26,15 @@ record CheckpointFile(Disk disk, Path path) {
         StringBuilder text = new StringBuilder();
         for (String line : lines) text.append(line).append('\n');
         ByteBuffer body = StandardCharsets.UTF_8.encode(text.toString());
-        int crc = BatchHeader.checksum(body, 0, body.limit());
+        int crc = checksum(body);
         text.append(CRC).append(Integer.toHexString(crc)).append('\n');
-        replace(StandardCharsets.UTF_8.encode(text.toString()), sync);
+        replace(disk, path, StandardCharsets.UTF_8.encode(text.toString()), sync);
     }
 
-    private void replace(ByteBuffer content, Sync sync) throws IOException {
-        replace(disk, path, content, sync);
+    private static int checksum(ByteBuffer body) {
+        CRC32C crc = new CRC32C();
+        crc.update(body);
+        return (int) crc.getValue();
     }
 
     /// Writes `content` beside `path` and renames it over it.
@@ -59,7 +62,7 @@ record CheckpointFile(Disk disk, Path path) {
         int crcAt = text.startsWith(CRC) ? 0 : text.lastIndexOf("\n" + CRC) + 1;
         if (!text.startsWith(CRC, crcAt) || !text.endsWith("\n")) return Optional.empty();
         ByteBuffer body = StandardCharsets.UTF_8.encode(text.substring(0, crcAt));
-        String expected = CRC + Integer.toHexString(BatchHeader.checksum(body, 0, body.limit())) + "\n";
+        String expected = CRC + Integer.toHexString(checksum(body)) + "\n";
         if (!text.substring(crcAt).equals(expected)) return Optional.empty();
         return Optional.of(new ArrayList<>(text.substring(0, crcAt).lines().toList()));
     }

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import java.util.concurrent.Executor;
 import io.chronik.log.CheckpointFile.Sync;
 import java.io.IOException;
 import java.util.List;
@@ -13,12 +14,16 @@ import org.slf4j.LoggerFactory;
 final class CheckpointWriter {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointWriter.class);
 
-    private final LogHome home;
+    private final LogFiles files;
+    private final ClosedLogs closedLogs;
+    private final Executor background;
     private long validGeneration;
     private long writtenPoint = -1;
 
-    CheckpointWriter(LogHome home) {
-        this.home = home;
+    CheckpointWriter(LogFiles files, ClosedLogs closedLogs, Executor background) {
+        this.files = files;
+        this.closedLogs = closedLogs;
+        this.background = background;
     }
 
     /// A log at one moment: everything below the checkpoint's recovery point, nothing above. `growing` is the index of
@@ -45,7 +50,7 @@ final class CheckpointWriter {
 
     /// `generation` is the one in which the image was taken.
     void writeLater(long generation, Image image) {
-        home.services().background().execute(() -> writeNow(generation, image));
+        background.execute(() -> writeNow(generation, image));
     }
 
     private synchronized void writeNow(long generation, Image image) {
@@ -54,9 +59,9 @@ final class CheckpointWriter {
 
     /// The log is closed as `image` has it: kept with the others', or in files of its own.
     synchronized void onClosed(Image image) {
-        PartitionDirectory directory = home.directory();
+        PartitionDirectory directory = files.directory();
         if (image.checkpoint.recoveryPoint() < writtenPoint || !directory.isCreated()) return;
-        if (!home.services().closedLogs().add(directory.topicId(), directory.partition(), closed(image))) {
+        if (!closedLogs.add(directory.topicId(), directory.partition(), closed(image))) {
             write(image, Sync.LATER);
             return;
         }
@@ -76,11 +81,11 @@ final class CheckpointWriter {
     private void write(Image image, Sync sync) {
         if (image.checkpoint.recoveryPoint() < writtenPoint) return;
         try {
-            if (home.directory().isCreated()) writeFiles(image, sync);
+            if (files.directory().isCreated()) writeFiles(image, sync);
             writtenPoint = image.checkpoint.recoveryPoint();
         } catch (IOException e) {
             LOG.atWarn()
-                    .addKeyValue("directory", home.directory().path())
+                    .addKeyValue("directory", files.directory().path())
                     .setCause(e)
                     .log("checkpoint not written");
         }
@@ -88,15 +93,15 @@ final class CheckpointWriter {
 
     private void writeFiles(Image image, Sync sync) throws IOException {
         writeGrowingIndex(image);
-        if (image.producers.isPresent()) image.producers.get().write(home.disk(), home.directory(), sync);
-        home.smallFiles().writeEpochs(image.epochs, sync);
-        image.checkpoint.write(home.disk(), home.directory(), sync);
+        if (image.producers.isPresent()) image.producers.get().write(files.disk(), files.directory(), sync);
+        SmallFiles.of(files).writeEpochs(image.epochs, sync);
+        image.checkpoint.write(files.disk(), files.directory(), sync);
     }
 
     private void writeGrowingIndex(Image image) throws IOException {
         if (image.growing.isEmpty()) return;
         Segment.Facts last = image.checkpoint.segments().getLast();
-        home.indexes().files().write(last.baseOffset(), image.growing.get(), last.index());
+        files.indexes().files().write(last.baseOffset(), image.growing.get(), last.index());
     }
 
     /// Before a truncation: what was written about offsets that will be cut must not be believed after a crash.
@@ -104,18 +109,18 @@ final class CheckpointWriter {
     synchronized void invalidate(long generation) throws IOException {
         validGeneration = generation;
         writtenPoint = -1;
-        home.services().closedLogs().forget();
+        closedLogs.forget();
         for (String name : List.of(
                 LogCheckpoint.FILE, LogCheckpoint.UNSYNCED_FILE, ProducerSnapshot.FILE, SmallFiles.LEADER_EPOCHS)) {
-            home.disk().delete(home.directory().file(name));
+            files.disk().delete(files.directory().file(name));
         }
-        home.directory().sync();
+        files.directory().sync();
     }
 
     /// Before segments are replaced: only images of `generation` and later are written from now on, also when their
     /// recovery point is lower.
     synchronized void restart(long generation) throws IOException {
-        home.services().closedLogs().forget();
+        closedLogs.forget();
         validGeneration = generation;
         writtenPoint = -1;
     }

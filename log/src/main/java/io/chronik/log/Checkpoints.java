@@ -27,9 +27,9 @@ final class Checkpoints {
     /// Counts what makes earlier ones void.
     private long generation;
 
-    Checkpoints(LogHome home, long recoveryPoint) {
-        this.writer = new CheckpointWriter(home);
-        this.maxBytes = home.services().options().checkpointBytes();
+    Checkpoints(CheckpointWriter writer, long maxBytes, long recoveryPoint) {
+        this.writer = writer;
+        this.maxBytes = maxBytes;
         this.recoveryPoint = recoveryPoint;
     }
 

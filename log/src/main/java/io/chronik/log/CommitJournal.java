@@ -42,7 +42,7 @@ final class CommitJournal implements AutoCloseable {
     private final Path dataDir;
     private final int halfBytes;
     /// Where what takes time is done: making the file, syncing the files of a half.
-    private final LogThreads.Background background;
+    private final BackgroundExecutor background;
 
     private final LongSupplier sessionIds;
     private final AtomicReference<Throwable> failure;
@@ -81,7 +81,7 @@ final class CommitJournal implements AutoCloseable {
             Disk disk,
             Path dataDir,
             int halfBytes,
-            LogThreads.Background background,
+            BackgroundExecutor background,
             LongSupplier sessionIds,
             AtomicReference<Throwable> failure,
             Consumer<Throwable> onSyncFailed) {

@@ -86,14 +86,14 @@ record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourcesEndOf
     /// After [#apply]: writes what recovery should believe from now on, and then forgets the swap. `before` is the
     /// checkpoint that was there; `epochs` are those up to the end of the sources, which are rebuilt when they are
     /// empty.
-    void finish(LogHome home, Optional<LogCheckpoint> before, Optional<EpochHistory> epochs) throws IOException {
-        SmallFiles smallFiles = home.smallFiles();
+    void finish(LogFiles files, Optional<LogCheckpoint> before, Optional<EpochHistory> epochs) throws IOException {
+        SmallFiles smallFiles = SmallFiles.of(files);
         smallFiles.writeCleanEnd(cleanEndOffset);
         if (epochs.isPresent()) smallFiles.writeEpochs(epochs.get(), Sync.BEFORE_RENAME);
-        else home.disk().delete(home.directory().file(SmallFiles.LEADER_EPOCHS));
-        checkpointAfter(before).write(home.disk(), home.directory(), Sync.BEFORE_RENAME);
-        home.directory().sync();
-        home.disk().delete(home.directory().file(FILE));
+        else files.disk().delete(files.directory().file(SmallFiles.LEADER_EPOCHS));
+        checkpointAfter(before).write(files.disk(), files.directory(), Sync.BEFORE_RENAME);
+        files.directory().sync();
+        files.disk().delete(files.directory().file(FILE));
     }
 
     /// The outputs are durable, whatever the old checkpoint knew of the sources.

@@ -54,7 +54,7 @@ final class Compactions {
                 settings, Math.min(stableEnd, synced.endOffset()), Math.max(cleanEndOffset, log.startOffset()), nowMs);
         List<Segment> cleanable = rule.cleanable(segments.complete());
         if (!rule.isDue(cleanable)) return Optional.empty();
-        running = new SegmentCompaction(home, log, cleanable, rule, producers.lastOffsets());
+        running = new SegmentCompaction(home.files(), log, cleanable, rule, producers.lastOffsets());
         return Optional.of(running);
     }
 
@@ -79,7 +79,7 @@ final class Compactions {
         cleanEndOffset = swap.cleanEndOffset();
         publish.run();
         // The checkpoint must know the new segments before the list of the swap goes.
-        swap.finish(home, Optional.empty(), Optional.of(epochs.before(swap.sourcesEndOffset())));
+        swap.finish(home.files(), Optional.empty(), Optional.of(epochs.before(swap.sourcesEndOffset())));
         checkpoints.onSwapped(swap.sourcesEndOffset());
         segments.deleteReplaced(sources, old);
         long saved = LogSegments.sizeOf(sources) - swap.sizeBytes();

@@ -29,7 +29,7 @@ final class DirectTails implements AutoCloseable {
     private final Path directory;
     private final DiskRoom room;
     private final TailLimits limits;
-    private final LogThreads.Background background;
+    private final BackgroundExecutor background;
     private final AtomicReference<Throwable> failure;
     private final Consumer<Throwable> onSyncFailed;
 
@@ -51,7 +51,7 @@ final class DirectTails implements AutoCloseable {
             Path directory,
             DiskRoom room,
             TailLimits limits,
-            LogThreads.Background background,
+            BackgroundExecutor background,
             AtomicReference<Throwable> failure,
             Consumer<Throwable> onSyncFailed) {
         this.disk = disk;
@@ -64,7 +64,7 @@ final class DirectTails implements AutoCloseable {
     }
 
     /// For logs that always write through the page cache.
-    static DirectTails none(Disk disk, Path directory, LogThreads.Background background) {
+    static DirectTails none(Disk disk, Path directory, BackgroundExecutor background) {
         return new DirectTails(
                 disk,
                 directory,

@@ -10,6 +10,9 @@ import java.util.Optional;
 /// The only way to files. Paths are absolute or relative to the process, as `java.nio.file` has them.
 /// Calls block; none is made on a thread that may be interrupted (an interrupt closes a FileChannel for everyone).
 public interface Disk {
+    /// The alignment that direct I/O needs of buffers, positions and lengths.
+    int PAGE_BYTES = 4096;
+
     /// Opens for reading and writing; creates the file when it is missing and `create` is set.
     DiskFile open(Path path, boolean create) throws IOException;
 
@@ -26,7 +29,7 @@ public interface Disk {
 
     /// Such a buffer, of at least `bytes`, for writes to `path`. Its content is undefined.
     default ByteBuffer uncachedBuffer(Path path, int bytes) throws IOException {
-        return ByteBuffer.allocateDirect(bytes + 2 * JournalRound.PAGE_BYTES).alignedSlice(JournalRound.PAGE_BYTES);
+        return ByteBuffer.allocateDirect(bytes + 2 * PAGE_BYTES).alignedSlice(PAGE_BYTES);
     }
 
     void createDirectories(Path path) throws IOException;

@@ -1,6 +1,5 @@
 package io.chronik.log;
 
-import io.chronik.log.LogView.EpochEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;

@@ -39,7 +39,7 @@ public final class FileLogStore implements LogStore {
     private final AutoCloseable lock;
     private final Uuid directoryId;
     private final boolean startedClean;
-    private final LogThreads.Background background;
+    private final BackgroundExecutor background;
     private final DiskSyncer syncer;
     private final LogServices services;
     private final Semaphore recoveries;
@@ -189,10 +189,10 @@ public final class FileLogStore implements LogStore {
     }
 
     @Override
-    public List<Stored> stored() {
+    public List<StoredPartition> stored() {
         try {
             Path partitions = services.partitions().directory();
-            List<Stored> stored = new ArrayList<>();
+            List<StoredPartition> stored = new ArrayList<>();
             for (String name : disk.list(partitions)) {
                 if (name.endsWith(PartitionDirectory.DELETED_SUFFIX)) continue;
                 PartitionDirectory.identify(name).ifPresent(stored::add);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /// Shows the headers of the batches in a log to somebody who rebuilds what can be rebuilt.
-record HeaderReplay(List<Segment> segments, LogHome home) {
+record HeaderReplay(List<Segment> segments, LogFiles files) {
     interface Sink {
         void onBatch(ByteBuffer buffer, int at);
     }
@@ -38,19 +38,19 @@ record HeaderReplay(List<Segment> segments, LogHome home) {
     }
 
     private SegmentReader reader(Segment segment) throws IOException {
-        return new SegmentReader(segment, segment.sizeBytes(), home.damage().ranges());
+        return new SegmentReader(segment, segment.sizeBytes(), files.damage().ranges());
     }
 
     private int floor(Segment segment, long offset) throws IOException {
         return offset <= segment.baseOffset()
                 ? 0
-                : home.indexes().of(segment).offsets().floorPosition(offset);
+                : files.indexes().of(segment).offsets().floorPosition(offset);
     }
 
     /// Whether a batch that began at `offset`, and was there when the log ended at `endOffset`, has been removed
     /// since with all that belongs to it.
     boolean hasLost(long offset, long endOffset) throws IOException {
-        if (segments.isEmpty() || !home.damage().ranges().isEmpty()) return false;
+        if (segments.isEmpty() || !files.damage().ranges().isEmpty()) return false;
         long firstOffset = segments.getFirst().baseOffset();
         if (offset < firstOffset) return endOffset < firstOffset;
         for (Segment segment : segments) {

@@ -19,7 +19,7 @@ import org.apache.kafka.common.Uuid;
 /// before it are synced, and may have been cut since. A round without parts is a reset, and the first one needed
 /// itself.
 record JournalRound(long session, long sequence, long neededFrom, int sizeBytes, List<Entry> entries) {
-    static final int PAGE_BYTES = 4096;
+    static final int PAGE_BYTES = Disk.PAGE_BYTES;
     private static final long MAGIC = 0x6368_726f_6e4a_7232L; // "chronJr2"
     private static final int HEADER_BYTES = 44;
     private static final int SIZE_AT = 24;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class LastKnown {
     private static final Pattern SEGMENT_NAME = Pattern.compile("[0-9]{20}\\.log");
 
-    private final LogHome home;
+    private final LogFiles files;
 
     /// What is in the directory, sorted: most logs have few of the files that there may be, and asking for each takes
     /// time.
@@ -27,11 +27,11 @@ final class LastKnown {
     /// What a clean stop knew, when that is more than the log's own checkpoint knows.
     private final @Nullable ClosedLog closed;
 
-    private LastKnown(LogHome home, Set<String> names, Optional<ClosedLog> ofCleanStop) throws IOException {
-        this.home = home;
+    private LastKnown(LogFiles files, Set<String> names, Optional<ClosedLog> ofCleanStop) throws IOException {
+        this.files = files;
         this.names = names;
         boolean mayBeThere = names.contains(LogCheckpoint.FILE) || names.contains(LogCheckpoint.UNSYNCED_FILE);
-        this.written = mayBeThere ? LogCheckpoint.read(home.disk(), home.directory()) : Optional.empty();
+        this.written = mayBeThere ? LogCheckpoint.read(files.disk(), files.directory()) : Optional.empty();
         long writtenPoint = written.map(LogCheckpoint::recoveryPoint).orElse(-1L);
         this.closed = ofCleanStop
                 .filter(log -> log.checkpoint().recoveryPoint() > writtenPoint)
@@ -39,20 +39,20 @@ final class LastKnown {
     }
 
     /// Empty when there was no log. Takes what the last clean stop knew, and finishes a compaction that was decided.
-    static Optional<LastKnown> of(LogHome home) throws IOException {
-        PartitionDirectory directory = home.directory();
-        Optional<ClosedLog> ofCleanStop = home.services().closedLogs().take(directory.topicId(), directory.partition());
+    static Optional<LastKnown> of(LogFiles files, Optional<ClosedLog> ofCleanStop) throws IOException {
+        PartitionDirectory directory = files.directory();
+        
         Set<String> names = new LinkedHashSet<>(directory.list());
         if (names.isEmpty() && ofCleanStop.isEmpty()) return Optional.empty();
-        if (names.contains(CompactionSwap.FILE) && finishSwap(home)) names = new LinkedHashSet<>(directory.list());
-        return Optional.of(new LastKnown(home, names, ofCleanStop));
+        if (names.contains(CompactionSwap.FILE) && finishSwap(files)) names = new LinkedHashSet<>(directory.list());
+        return Optional.of(new LastKnown(files, names, ofCleanStop));
     }
 
-    private static boolean finishSwap(LogHome home) throws IOException {
-        Optional<CompactionSwap> swap = CompactionSwap.decided(home.disk(), home.directory());
+    private static boolean finishSwap(LogFiles files) throws IOException {
+        Optional<CompactionSwap> swap = CompactionSwap.decided(files.disk(), files.directory());
         if (swap.isEmpty()) return false;
-        swap.get().apply(home.disk(), home.directory());
-        swap.get().finish(home, LogCheckpoint.read(home.disk(), home.directory()), Optional.empty());
+        swap.get().apply(files.disk(), files.directory());
+        swap.get().finish(files, LogCheckpoint.read(files.disk(), files.directory()), Optional.empty());
         return true;
     }
 
@@ -76,7 +76,7 @@ final class LastKnown {
     }
 
     long cleanEndOffset() throws IOException {
-        return wasCompacted() ? home.smallFiles().readCleanEnd().orElse(0) : 0;
+        return wasCompacted() ? SmallFiles.of(files).readCleanEnd().orElse(0) : 0;
     }
 
     /// Where the segments begin that are there, ascending. Deletes what an interrupted write left beside them.
@@ -84,7 +84,7 @@ final class LastKnown {
         List<Long> bases = new ArrayList<>();
         for (String name : names) {
             if (name.endsWith(".tmp") || CompactionSwap.isLeftOver(name)) {
-                home.disk().delete(home.directory().file(name));
+                files.disk().delete(files.directory().file(name));
             } else if (SEGMENT_NAME.matcher(name).matches()) {
                 bases.add(Long.parseLong(name.substring(0, 20)));
             }
@@ -95,7 +95,7 @@ final class LastKnown {
     /// Of a log whose segments begin at `bases`.
     long startOffset(List<Long> bases) throws IOException {
         OptionalLong stored =
-                names.contains(SmallFiles.START_OFFSET) ? home.smallFiles().readStartOffset() : OptionalLong.empty();
+                names.contains(SmallFiles.START_OFFSET) ? SmallFiles.of(files).readStartOffset() : OptionalLong.empty();
         if (stored.isPresent()) return stored.getAsLong();
         Optional<LogCheckpoint> checkpoint = checkpoint();
         if (checkpoint.isPresent() && !checkpoint.get().segments().isEmpty()) {
@@ -110,11 +110,11 @@ final class LastKnown {
             return Optional.of(new ProducerSnapshot(closed.checkpoint().recoveryPoint(), closed.producers()));
         }
         if (!names.contains(ProducerSnapshot.FILE)) return Optional.empty();
-        return ProducerSnapshot.read(home.disk(), home.directory());
+        return ProducerSnapshot.read(files.disk(), files.directory());
     }
 
     Optional<EpochHistory> epochs() throws IOException {
         if (closed != null) return Optional.of(closed.epochs());
-        return names.contains(SmallFiles.LEADER_EPOCHS) ? home.smallFiles().readEpochs() : Optional.empty();
+        return names.contains(SmallFiles.LEADER_EPOCHS) ? SmallFiles.of(files).readEpochs() : Optional.empty();
     }
 }

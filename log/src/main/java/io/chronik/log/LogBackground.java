@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 /// A thread of a log directory for what no event may wait for. One does checkpoints, unlinking and closing files that
 /// nobody uses; its queue is bounded by the logs: each has a checkpoint and its removed segments in it. Another one
 /// syncs the files that the commit journal was about. A thread begins with its first task.
-final class LogBackground implements LogThreads.Background {
+final class LogBackground implements BackgroundExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(LogBackground.class);
 
     private final String name;

@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 
 /// Where one log lives: its directory, what is known of its files, and what it shares with the other logs. All parts of
 /// a log have the same one.
-record LogHome(LogServices services, PartitionDirectory directory, SegmentIndexes indexes, Damage damage) {
+record LogHome(LogServices services, LogFiles files) {
     private static final Logger LOG = LoggerFactory.getLogger(LogHome.class);
 
     interface Work {
@@ -15,19 +15,23 @@ record LogHome(LogServices services, PartitionDirectory directory, SegmentIndexe
     }
 
     TopicIdPartition id() {
-        return directory.id();
+        return directory().id();
     }
 
     Disk disk() {
         return services.disk();
     }
 
-    SmallFiles smallFiles() {
-        return new SmallFiles(services.disk(), directory);
+    PartitionDirectory directory() {
+        return files.directory();
     }
 
-    SegmentFile segmentFile(long baseOffset) {
-        return new SegmentFile(services.openFiles(), directory.file(baseOffset, PartitionDirectory.LOG_SUFFIX));
+    SegmentIndexes indexes() {
+        return files.indexes();
+    }
+
+    Damage damage() {
+        return files.damage();
     }
 
     /// Runs `work` where no event waits for it. The log can do without it: when it fails, `otherwise` is all that is

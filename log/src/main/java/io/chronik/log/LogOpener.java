@@ -27,10 +27,13 @@ final class LogOpener {
             Consumer<PartitionLog> onClosed)
             throws IOException {
         Damage damage = new Damage(directory.id());
-        IndexFiles files = new IndexFiles(services.disk(), directory);
+        IndexFiles indexFiles = new IndexFiles(services.disk(), directory);
         SegmentIndexes indexes = new SegmentIndexes(
-                services.indexes(), files, damage, settings.segment().indexIntervalBytes());
-        LogHome home = new LogHome(services, directory, indexes, damage);
-        return new SegmentedLog(home, settings, new Recovery(home, settings, nowMs).run(), onClosed);
+                services.indexes(), indexFiles, damage, settings.segment().indexIntervalBytes());
+        LogFiles files = new LogFiles(services.disk(), directory, services.openFiles(), indexes, damage);
+        ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
+        Recovery recovery = new Recovery(files, settings, producers, services.foundDurable(), nowMs);
+        Recovery.Recovered recovered = recovery.run(services.closedLogs().take(directory.topicId(), directory.partition()));
+        return new SegmentedLog(new LogHome(services, files), settings, recovered, onClosed);
     }
 }

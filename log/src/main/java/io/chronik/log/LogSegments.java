@@ -134,7 +134,7 @@ final class LogSegments {
 
     private Segment add(long baseOffset, long nowMs) throws IOException {
         home.directory().create();
-        SegmentFile file = home.segmentFile(baseOffset);
+        SegmentFile file = home.files().segmentFile(baseOffset);
         DiskFile created = file.create();
         try {
             if (created.size() > 0) created.truncate(0);
@@ -248,7 +248,7 @@ final class LogSegments {
         }
         List<Path> old = swap.apply(home.disk(), home.directory());
         List<Segment> next = new ArrayList<>();
-        for (Segment.Facts facts : swap.outputs()) next.add(Segment.of(facts, home.segmentFile(facts.baseOffset())));
+        for (Segment.Facts facts : swap.outputs()) next.add(Segment.of(facts, home.files().segmentFile(facts.baseOffset())));
         next.addAll(all.subList(sources.size(), all.size()));
         keep(next);
         return old;

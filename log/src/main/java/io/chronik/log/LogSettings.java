@@ -50,7 +50,6 @@ public record LogSettings(
         PAGE_CACHE
     }
 
-    static final byte CURRENT_MAGIC = RecordBatch.MAGIC_VALUE_V2;
     private static final long HOUR_MS = 60L * 60 * 1000;
     private static final long WEEK_MS = 7 * 24 * HOUR_MS;
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /// one.
 record LogState(
         Supplier<LogState> latest,
-        LogHome home,
+        LogFiles files,
         ProducerStates producerStates,
         UnreadPages unread,
         List<Segment> segments,
@@ -42,17 +42,17 @@ record LogState(
 
     @Override
     public boolean damaged() {
-        return !home.damage().ranges().isEmpty();
+        return !files.damage().ranges().isEmpty();
     }
 
     @Override
     public long damagedFromOffset() {
-        return damaged() ? home.damage().ranges().getFirst().fromOffset() : Long.MAX_VALUE;
+        return damaged() ? files.damage().ranges().getFirst().fromOffset() : Long.MAX_VALUE;
     }
 
     @Override
     public List<DamagedRange> damage() {
-        return home.damage().ranges();
+        return files.damage().ranges();
     }
 
     @Override
@@ -60,7 +60,7 @@ record LogState(
         if (fromOffset < startOffset || fromOffset > endOffset) {
             throw new OffsetOutOfRange(fromOffset, startOffset, endOffset);
         }
-        home.damage().check(fromOffset);
+        files.damage().check(fromOffset);
         unread.onRead();
         long limit = Math.min(limitOffset, endOffset);
         try {
@@ -178,7 +178,7 @@ record LogState(
         try {
             for (Segment segment : segments.subList(Math.min(indexOf(fromOffset), segments.size()), segments.size())) {
                 if (!segment.hasAborted()) continue;
-                if (!home.indexes().of(segment).aborted().collect(fromOffset, toOffset, found)) break;
+                if (!files.indexes().of(segment).aborted().collect(fromOffset, toOffset, found)) break;
             }
             return found;
         } catch (NoSuchFileException replacedMeanwhile) {

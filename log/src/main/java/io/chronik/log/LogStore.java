@@ -8,9 +8,7 @@ import org.apache.kafka.common.Uuid;
 /// was clean. Thread-safe; opening and creating block on the disk.
 public interface LogStore extends AutoCloseable {
     /// Partitions found on disk, opened or not.
-    List<Stored> stored();
-
-    record Stored(Uuid topicId, int partition) {}
+    List<StoredPartition> stored();
 
     /// Opens the log, recovering it first from its recovery point. A partition that has never been written to has
     /// no files and costs nothing: its directory is created by the first append, and made durable with its parent

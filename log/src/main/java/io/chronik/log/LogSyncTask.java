@@ -12,7 +12,7 @@ record LogSyncTask(
         List<Segment> segments, LogHome home, DurableMark mark, DurableMark.Reached end, long endOffset, long bytes)
         implements SyncTask {
     /// Of what `state` has from `syncedEndOffset` on.
-    static LogSyncTask of(LogState state, long syncedEndOffset, DurableMark mark) {
+    static LogSyncTask of(LogHome home, LogState state, long syncedEndOffset, DurableMark mark) {
         List<Segment> dirty = new ArrayList<>(2);
         for (int i = state.indexOf(syncedEndOffset);
                 i < state.segments().size() && syncedEndOffset < state.endOffset();
@@ -20,7 +20,7 @@ record LogSyncTask(
             if (state.endPosition(i) > 0) dirty.add(state.segments().get(i));
         }
         long bytes = Math.max(0, state.writtenBytes() - mark.reached().writtenBytes());
-        return new LogSyncTask(dirty, state.home(), mark, state.reached(), state.endOffset(), bytes);
+        return new LogSyncTask(dirty, home, mark, state.reached(), state.endOffset(), bytes);
     }
 
     @Override

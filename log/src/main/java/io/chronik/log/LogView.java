@@ -50,10 +50,6 @@ public interface LogView {
     /// For DescribeProducers: live producer ids of this partition.
     List<ActiveProducer> producers();
 
-    record EpochEnd(int epoch, long endOffset) {
-        public static final EpochEnd UNDEFINED = new EpochEnd(RecordBatch.NO_PARTITION_LEADER_EPOCH, -1);
-    }
-
     record TimestampAndOffset(long timestampMs, long offset, int leaderEpoch) {}
 
     /// Whether the producer has written in a transaction that has not ended here.
@@ -62,14 +58,4 @@ public interface LogView {
     /// The aborted transactions that readers of the committed records in [fromOffset, toOffset) have to know, in the
     /// order in which they ended; perhaps some more.
     List<AbortedTransaction> aborted(long fromOffset, long toOffset);
-
-    /// `coordinatorEpoch` is that of its last marker, `transactionStart` the offset at which its open transaction
-    /// began; -1 without one.
-    record ActiveProducer(
-            long producerId,
-            short producerEpoch,
-            int lastSequence,
-            long lastTimestampMs,
-            int coordinatorEpoch,
-            long transactionStart) {}
 }

@@ -150,12 +150,12 @@ final class PartitionDirectory {
     }
 
     /// Whose directory has this name, when it is one.
-    static Optional<LogStore.Stored> identify(String name) {
+    static Optional<StoredPartition> identify(String name) {
         int dash = name.lastIndexOf('-');
         if (dash < 0) return Optional.empty();
         try {
             Uuid topicId = Uuid.fromString(name.substring(0, dash));
-            return Optional.of(new LogStore.Stored(topicId, Integer.parseInt(name.substring(dash + 1))));
+            return Optional.of(new StoredPartition(topicId, Integer.parseInt(name.substring(dash + 1))));
         } catch (IllegalArgumentException notOurs) {
             return Optional.empty();
         }

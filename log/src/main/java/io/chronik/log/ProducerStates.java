@@ -3,7 +3,6 @@ package io.chronik.log;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.AppendResult.Duplicate;
 import io.chronik.log.AppendResult.Rejected;
-import io.chronik.log.LogView.ActiveProducer;
 import io.chronik.log.ProducerEntry.Batch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

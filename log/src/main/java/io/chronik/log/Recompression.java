@@ -31,7 +31,7 @@ final class Recompression {
         BoundedOutput output = new BoundedOutput(valid.remaining(), maxBytes);
         output.write(valid.slice(at, BatchHeader.SIZE));
         try (InputStream records = RecordBytes.stream(valid, at, caps);
-                OutputStream compressed = compression(settings).wrapForOutput(output, LogSettings.CURRENT_MAGIC)) {
+                OutputStream compressed = compression(settings).wrapForOutput(output, BatchHeader.CURRENT_MAGIC)) {
             byte[] chunk = new byte[CHUNK_BYTES];
             for (int count = records.read(chunk); count >= 0 && !output.isOver(); count = records.read(chunk)) {
                 compressed.write(chunk, 0, count);

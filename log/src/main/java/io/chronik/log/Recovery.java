@@ -8,8 +8,9 @@ import java.util.Optional;
 /// Opens what a log left on disk: what was [LastKnown] of it, and its segments, which have the last word (see
 /// [SegmentRecovery]). What was lost besides them (indexes, epochs, producers) is rebuilt. Used once, on one thread.
 final class Recovery {
-    private final LogHome home;
+    private final LogFiles files;
     private final LogSettings settings;
+    private final boolean foundDurable;
     private final long nowMs;
     private final ProducerStates producers;
 
@@ -28,15 +29,18 @@ final class Recovery {
         }
     }
 
-    Recovery(LogHome home, LogSettings settings, long nowMs) {
-        this.home = home;
+    /// `producers` is empty, and is filled by recovery. `foundDurable`: the whole file system was fsynced at this start.
+    Recovery(LogFiles files, LogSettings settings, ProducerStates producers, boolean foundDurable, long nowMs) {
+        this.files = files;
         this.settings = settings;
         this.nowMs = nowMs;
-        this.producers = new ProducerStates(home.services().options().maxProducersPerPartition());
+        this.producers = producers;
+        this.foundDurable = foundDurable;
     }
 
-    Recovered run() throws IOException {
-        Optional<LastKnown> known = LastKnown.of(home);
+    /// `ofCleanStop` is what the last clean shutdown recorded about this log.
+    Recovered run(Optional<ClosedLog> ofCleanStop) throws IOException {
+        Optional<LastKnown> known = LastKnown.of(files, ofCleanStop);
         return known.isPresent()
                 ? recover(known.get())
                 : new Recovered(List.of(), false, 0, 0, 0, 0, EpochHistory.EMPTY, producers);
@@ -45,7 +49,7 @@ final class Recovery {
     private Recovered recover(LastKnown known) throws IOException {
         List<Long> bases = known.segmentBases();
         long startOffset = known.startOffset(bases);
-        SegmentRecovery segments = new SegmentRecovery(home, settings, known, startOffset, nowMs);
+        SegmentRecovery segments = new SegmentRecovery(files, settings, known, startOffset, foundDurable, nowMs);
         segments.run(dropBelow(startOffset, bases, known));
         long endOffset = segments.endOffset();
         EpochHistory epochs = replay(segments.segments(), startOffset, endOffset, known);
@@ -75,7 +79,7 @@ final class Recovery {
                     PartitionDirectory.INDEX_SUFFIX,
                     PartitionDirectory.TIME_INDEX_SUFFIX,
                     PartitionDirectory.ABORTED_INDEX_SUFFIX)) {
-                home.disk().delete(home.directory().file(base, suffix));
+                files.disk().delete(files.directory().file(base, suffix));
             }
         }
         return bases.subList(kept, bases.size());
@@ -85,7 +89,7 @@ final class Recovery {
     private EpochHistory replay(List<Segment> segments, long startOffset, long endOffset, LastKnown known)
             throws IOException {
         Optional<ProducerSnapshot> snapshot = snapshot(known, endOffset);
-        HeaderReplay log = new HeaderReplay(segments, home);
+        HeaderReplay log = new HeaderReplay(segments, files);
         if (snapshot.isPresent()) producers.restore(snapshot.get(), log, endOffset);
         long producersFrom = snapshot.map(ProducerSnapshot::offset).orElse(0L);
         Optional<LogCheckpoint> checkpoint = known.checkpoint();

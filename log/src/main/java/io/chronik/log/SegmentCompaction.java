@@ -19,7 +19,7 @@ final class SegmentCompaction implements Compaction {
     private static final int MAX_KEYS = 1 << 20;
     private static final int WRITE_BYTES = 1 << 20;
 
-    private final LogHome home;
+    private final LogFiles files;
     private final List<Segment> sources;
     private final LogSettings settings;
     private final long firstDirtyOffset;
@@ -35,12 +35,12 @@ final class SegmentCompaction implements Compaction {
     /// `sources` are the first segments of `log`. `lastOffsetOfProducer`: batches that end there stay, also when
     /// they are empty.
     SegmentCompaction(
-            LogHome home,
+            LogFiles files,
             LogView log,
             List<Segment> sources,
             CompactionRule rule,
             Map<Long, Long> lastOffsetOfProducer) {
-        this.home = home;
+        this.files = files;
         this.sources = List.copyOf(sources);
         this.settings = rule.settings();
         this.firstDirtyOffset = rule.firstDirtyOffset();
@@ -74,7 +74,7 @@ final class SegmentCompaction implements Compaction {
             finished = true;
         } catch (IOException | RuntimeException e) {
             LOG.atWarn()
-                    .addKeyValue("directory", home.directory().path())
+                    .addKeyValue("directory", files.directory().path())
                     .setCause(e)
                     .log("compaction failed");
         }
@@ -84,10 +84,10 @@ final class SegmentCompaction implements Compaction {
     void discard() {
         try {
             for (Segment source : sources)
-                home.disk().delete(CompactionSwap.cleaned(home.directory(), source.baseOffset()));
+                files.disk().delete(CompactionSwap.cleaned(files.directory(), source.baseOffset()));
         } catch (IOException e) {
             LOG.atWarn()
-                    .addKeyValue("directory", home.directory().path())
+                    .addKeyValue("directory", files.directory().path())
                     .setCause(e)
                     .log("compacted files not deleted");
         }
@@ -187,7 +187,7 @@ final class SegmentCompaction implements Compaction {
 
         Output(List<Segment> group) throws IOException {
             Segment first = group.getFirst();
-            this.file = home.disk().open(CompactionSwap.cleaned(home.directory(), first.baseOffset()), true);
+            this.file = files.disk().open(CompactionSwap.cleaned(files.directory(), first.baseOffset()), true);
             file.truncate(0);
             this.index = new SegmentIndex(first.baseOffset());
             this.segment = new Segment(first.baseOffset(), first.file(), first.bornMs());
@@ -218,7 +218,7 @@ final class SegmentCompaction implements Compaction {
             file.sync();
             segment.seal();
             Facts facts = segment.facts();
-            home.indexes().files().writeCleaned(segment.baseOffset(), index, facts.index());
+            files.indexes().files().writeCleaned(segment.baseOffset(), index, facts.index());
             return facts;
         }
 

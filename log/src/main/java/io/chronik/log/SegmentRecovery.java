@@ -17,13 +17,14 @@ final class SegmentRecovery {
     /// Larger than the pieces that the page cache holds: each is forgotten as a whole or not at all.
     private static final int CACHED_PIECE_BYTES = 4 << 20;
 
-    private final LogHome home;
+    private final LogFiles files;
     private final Disk disk;
     private final Damage damage;
     private final LogSettings settings;
     private final LastKnown known;
     private final Optional<LogCheckpoint> checkpoint;
     private final long startOffset;
+    private final boolean foundDurable;
     private final long nowMs;
 
     /// Whether compaction may have removed offsets.
@@ -46,14 +47,15 @@ final class SegmentRecovery {
     private int lastEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
     private long scannedBytes;
 
-    SegmentRecovery(LogHome home, LogSettings settings, LastKnown known, long startOffset, long nowMs) {
-        this.home = home;
-        this.disk = home.disk();
-        this.damage = home.damage();
+    SegmentRecovery(LogFiles files, LogSettings settings, LastKnown known, long startOffset, boolean foundDurable, long nowMs) {
+        this.files = files;
+        this.disk = files.disk();
+        this.damage = files.damage();
         this.settings = settings;
         this.known = known;
         this.checkpoint = known.checkpoint();
         this.startOffset = startOffset;
+        this.foundDurable = foundDurable;
         this.nowMs = nowMs;
         this.gapsAllowed = settings.compaction().enabled() || known.wasCompacted();
     }
@@ -141,28 +143,28 @@ final class SegmentRecovery {
     }
 
     private boolean believes(Facts facts, LogCheckpoint checkpoint) throws IOException {
-        long size = disk.size(home.directory().file(facts.baseOffset(), PartitionDirectory.LOG_SUFFIX));
+        long size = disk.size(files.directory().file(facts.baseOffset(), PartitionDirectory.LOG_SUFFIX));
         boolean mayHaveGrown = facts.equals(checkpoint.segments().getLast());
         return mayHaveGrown ? size >= facts.sizeBytes() : size == facts.sizeBytes();
     }
 
     /// A segment that the checkpoint knows; what was appended behind the recovery point is checked.
     private boolean open(Facts facts, LogCheckpoint checkpoint, boolean last) throws IOException {
-        Segment segment = Segment.of(facts, home.segmentFile(facts.baseOffset()));
+        Segment segment = Segment.of(facts, files.segmentFile(facts.baseOffset()));
         if (!segment.isEmpty() && segment.newestMs() < 0) segment.onUntimed(modifiedMs(segment));
         segments.add(segment);
         goodEnd = facts.sizeBytes();
         expectedOffset = facts.nextOffset();
         int size = (int) disk.size(segment.file().path());
         if (size == facts.sizeBytes() || !facts.equals(checkpoint.segments().getLast())) return true;
-        segment.open(home.indexes().of(segment));
-        home.indexes().onRemoved(segment);
+        segment.open(files.indexes().of(segment));
+        files.indexes().onRemoved(segment);
         return check(segment, facts.sizeBytes(), size, true, last);
     }
 
     /// A segment that the checkpoint does not know, or knows differently: all of it is checked.
     private boolean scan(long base, Optional<Facts> facts, boolean mayBeUnsynced, boolean last) throws IOException {
-        Segment segment = new Segment(base, home.segmentFile(base), nowMs);
+        Segment segment = new Segment(base, files.segmentFile(base), nowMs);
         segment.open(new SegmentIndex(base));
         segments.add(segment);
         long size = disk.size(segment.file().path());
@@ -213,7 +215,7 @@ final class SegmentRecovery {
     /// that it could not write: they can be read, and are nowhere else. So what may be dirty is written first, and
     /// then all is forgotten (ADR 0036).
     private void believeTheDiskOnly(Disk.DiskFile file, int from) throws IOException {
-        if (!home.services().foundDurable()) file.sync();
+        if (!foundDurable) file.sync();
         disk.dropCached(file.path(), from - from % CACHED_PIECE_BYTES, Long.MAX_VALUE);
     }
 
@@ -248,7 +250,7 @@ final class SegmentRecovery {
 
     private void dropFrom(List<Long> bases, long fromOffset) throws IOException {
         for (long base : bases) {
-            var path = home.directory().file(base, PartitionDirectory.LOG_SUFFIX);
+            var path = files.directory().file(base, PartitionDirectory.LOG_SUFFIX);
             LOG.atWarn()
                     .addKeyValue("segment", path)
                     .addKeyValue("endOffset", fromOffset)
@@ -285,13 +287,13 @@ final class SegmentRecovery {
     /// changed. It is about to be served as durable.
     private void makeDurable() throws IOException {
         if (changed) syncChecked();
-        if (changed || (!home.services().foundDurable() && !checked.isEmpty()))
-            home.directory().sync();
+        if (changed || (!foundDurable && !checked.isEmpty()))
+            files.directory().sync();
         for (Segment segment : checked) segment.onNameDurable();
         if (scannedBytes > 0) {
             // Every log that was written to has something to scan: thousands of lines after a kill.
             (changed || !damage.ranges().isEmpty() ? LOG.atInfo() : LOG.atDebug())
-                    .addKeyValue("directory", home.directory().path())
+                    .addKeyValue("directory", files.directory().path())
                     .addKeyValue("scannedBytes", scannedBytes)
                     .addKeyValue("endOffset", expectedOffset)
                     .log("log recovered");

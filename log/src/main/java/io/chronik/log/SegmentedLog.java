@@ -46,10 +46,13 @@ final class SegmentedLog implements PartitionLog {
         this.onClosed = onClosed;
         this.segments = new LogSegments(home, recovered.segments(), recovered.rolled(), this::requestCheckpoint);
         this.extent =
-                new LogExtent(home.smallFiles(), recovered.startOffset(), recovered.endOffset(), recovered.epochs());
+                new LogExtent(SmallFiles.of(home.files()), recovered.startOffset(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
         this.synced = new SyncProgress(home, segments.last(), extent.end());
-        this.checkpoints = new Checkpoints(home, recovered.recoveryPoint());
+        this.checkpoints = new Checkpoints(
+                new CheckpointWriter(home.files(), home.services().closedLogs(), home.services().background()),
+                home.services().options().checkpointBytes(),
+                recovered.recoveryPoint());
         this.compactions =
                 new Compactions(home, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
         this.view = state();
@@ -83,7 +86,7 @@ final class SegmentedLog implements PartitionLog {
     private LogState state() {
         return new LogState(
                 () -> view,
-                home,
+                home.files(),
                 producers,
                 segments.unread(),
                 segments.all(),
@@ -367,7 +370,7 @@ final class SegmentedLog implements PartitionLog {
         home.damage().forgetFrom(extent.end());
         synced.onCut(extent.end());
         compactions.onCut(extent.end());
-        producers.onCut(extent.end(), new HeaderReplay(segments.all(), home), lastAppendMs);
+        producers.onCut(extent.end(), new HeaderReplay(segments.all(), home.files()), lastAppendMs);
         publish();
         // Readers of a state from before the cut may have reported more.
         home.damage().forgetFrom(extent.end());
@@ -385,7 +388,7 @@ final class SegmentedLog implements PartitionLog {
         try {
             beforeCut();
             // Before files go: with it recovery takes what is below for deleted.
-            home.smallFiles().writeStartOffset(offset);
+            SmallFiles.of(home.files()).writeStartOffset(offset);
             segments.clear();
         } catch (IOException e) {
             throw broken("new beginning of " + id() + " failed", e);

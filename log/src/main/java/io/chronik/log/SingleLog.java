@@ -20,7 +20,7 @@ public final class SingleLog {
             LogSettings settings,
             LogStoreOptions options,
             long nowMs,
-            LogThreads.Background background) {
+            BackgroundExecutor background) {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         try {
             LogServices services = new LogServices(
@@ -45,7 +45,7 @@ public final class SingleLog {
     }
 
     private static CommitJournal noJournal(
-            Disk disk, Path directory, LogThreads.Background background, AtomicReference<Throwable> failure) {
+            Disk disk, Path directory, BackgroundExecutor background, AtomicReference<Throwable> failure) {
         return new CommitJournal(disk, directory, 0, background, () -> 0, failure, cause -> {});
     }
 }

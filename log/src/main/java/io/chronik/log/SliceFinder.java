@@ -46,7 +46,7 @@ final class SliceFinder {
     private int position(SegmentReader reader, long offset) throws IOException {
         long recent = recent(offset);
         if (recent >= 0) return (int) recent;
-        return reader.find(offset, state.home().indexes().of(segment).offsets().floorPosition(offset));
+        return reader.find(offset, state.files().indexes().of(segment).offsets().floorPosition(offset));
     }
 
     private long recent(long offset) {
@@ -63,7 +63,7 @@ final class SliceFinder {
 
     private int limitPosition(SegmentReader reader, int start, long limitOffset) throws IOException {
         int limit = limitOffset >= state.nextOffset(index) ? end : position(reader, limitOffset);
-        return state.home().damage().nextPosition(segment.baseOffset(), start, limit);
+        return state.files().damage().nextPosition(segment.baseOffset(), start, limit);
     }
 
     private int sliceEnd(SegmentReader reader, int start, int limit, int maxBytes, boolean atLeastOne)
@@ -80,6 +80,6 @@ final class SliceFinder {
                 state.isLast(index) ? RecentBatches.floorPosition(segment.file().recent(), position) : -1;
         return recent >= 0
                 ? recent
-                : state.home().indexes().of(segment).offsets().floorOfPosition(position);
+                : state.files().indexes().of(segment).offsets().floorOfPosition(position);
     }
 }

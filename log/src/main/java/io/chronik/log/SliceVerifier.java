@@ -64,7 +64,7 @@ final class SliceVerifier {
             nextOffset = BatchHeader.baseOffset(scanner.buffer(), scanner.at(next));
         }
         DamagedRange range = new DamagedRange(segment.baseOffset(), position, next, expected, nextOffset);
-        state.home().damage().report(range, () -> !state.isCut());
+        state.files().damage().report(range, () -> !state.isCut());
     }
 
     private int nextBatch(int position, long expected) throws IOException {

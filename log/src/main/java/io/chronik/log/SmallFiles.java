@@ -14,6 +14,10 @@ record SmallFiles(Disk disk, PartitionDirectory directory) {
     static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
     private static final String VERSION = "0";
 
+    static SmallFiles of(LogFiles files) {
+        return new SmallFiles(files.disk(), files.directory());
+    }
+
     /// Durable when this returns: no other file can tell what was deleted.
     void writeStartOffset(long startOffset) throws IOException {
         directory.create();

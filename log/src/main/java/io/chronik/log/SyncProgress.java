@@ -35,7 +35,7 @@ final class SyncProgress {
 
     /// To sync what `state` has and is not known to be synced. Any thread.
     LogSyncTask task(LogState state) {
-        return LogSyncTask.of(state, endOffset, mark);
+        return LogSyncTask.of(home, state, endOffset, mark);
     }
 
     /// False when that says nothing new, or was about a log that has been cut since.

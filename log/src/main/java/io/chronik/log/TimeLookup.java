@@ -25,7 +25,7 @@ final class TimeLookup {
         for (int i = state.indexOf(state.startOffset()); i < segments.size(); i++) {
             if (segments.get(i).baseOffset() >= limitOffset) break;
             if (state.maxTimestamp(i) < timestampMs) continue;
-            SegmentIndex index = state.home().indexes().of(segments.get(i));
+            SegmentIndex index = state.files().indexes().of(segments.get(i));
             long floor = Math.max(index.times().floorOffset(timestampMs), state.startOffset());
             Optional<TimestampAndOffset> found = scan(i, index.offsets().floorPosition(floor), timestampMs);
             if (found.isPresent()) return found;
@@ -64,7 +64,7 @@ final class TimeLookup {
             }
         }
         if (best < 0) return Optional.empty();
-        SegmentIndex index = state.home().indexes().of(segments.get(bestSegment));
+        SegmentIndex index = state.files().indexes().of(segments.get(bestSegment));
         long floor = Math.max(index.times().floorOffset(best), state.startOffset());
         return scan(bestSegment, index.offsets().floorPosition(floor), best);
     }

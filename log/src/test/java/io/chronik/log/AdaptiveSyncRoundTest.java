@@ -26,24 +26,24 @@ class AdaptiveSyncRoundTest {
     private final AdaptiveSyncRound round = new AdaptiveSyncRound(
             disk, DATA, new ParallelSyncRound(1, Thread.ofPlatform().daemon().factory()));
 
-    private List<SegmentedLog> written(int count) throws IOException {
+    private List<PartitionLog> written(int count) throws IOException {
         disk.createDirectories(DATA.resolve("partitions"));
-        List<SegmentedLog> written = new ArrayList<>();
+        List<PartitionLog> written = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            SegmentedLog log = open(i);
+            PartitionLog log = open(i);
             log.appendAsLeader(Batches.of(1000, "a"), 1, Origin.CLIENT, 1000);
             written.add(log);
         }
         return written;
     }
 
-    private SegmentedLog open(int partition) throws IOException {
+    private PartitionLog open(int partition) throws IOException {
         TopicIdPartition id = new TopicIdPartition(new Uuid(7, 7), new TopicPartition("orders", partition));
-        return LogOpener.open(id, logs.services(), LogSettings.defaults(), 5_000, log -> {});
+        return logs.open(id, LogSettings.defaults());
     }
 
-    private static List<SyncTask> tasksOf(List<SegmentedLog> logs) {
-        return logs.stream().map(SegmentedLog::syncTask).toList();
+    private static List<SyncTask> tasksOf(List<PartitionLog> logs) {
+        return logs.stream().map(PartitionLog::syncTask).toList();
     }
 
     private void countOperations() {
@@ -53,7 +53,7 @@ class AdaptiveSyncRoundTest {
     @Test
     void makesManyLogsDurableWithOneCall() throws IOException {
         // Given
-        List<SegmentedLog> many = written(20);
+        List<PartitionLog> many = written(20);
         countOperations();
 
         // When
@@ -67,7 +67,7 @@ class AdaptiveSyncRoundTest {
         TestLogs reopened = new TestLogs(disk, DATA);
         for (int i = 0; i < 20; i++) {
             TopicIdPartition id = many.get(i).id();
-            SegmentedLog log = LogOpener.open(id, reopened.services(), LogSettings.defaults(), 5_000, closed -> {});
+            PartitionLog log = reopened.open(id, LogSettings.defaults());
             assertThat(log.view().endOffset()).isEqualTo(1);
         }
     }
@@ -75,7 +75,7 @@ class AdaptiveSyncRoundTest {
     @Test
     void syncsOneLogByItself() throws IOException {
         // Given
-        List<SegmentedLog> one = written(1);
+        List<PartitionLog> one = written(1);
         countOperations();
 
         // When
@@ -89,7 +89,7 @@ class AdaptiveSyncRoundTest {
     @Test
     void afterAFailureNoLogOfTheDirectoryAcceptsAppends() throws IOException {
         // Given
-        List<SegmentedLog> two = written(2);
+        List<PartitionLog> two = written(2);
         disk.faults((operation, path) -> {
             if (operation == SimulatedDisk.Operation.SYNC_FILE_SYSTEM) throw new IOException("Input/output error");
         });

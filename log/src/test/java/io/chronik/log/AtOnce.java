@@ -1,7 +1,7 @@
 package io.chronik.log;
 
 /// Background work that whoever asks for it does. What is to be done later is told to `delayed`.
-record AtOnce(Delayed delayed) implements LogThreads.Background {
+record AtOnce(Delayed delayed) implements BackgroundExecutor {
     interface Delayed {
         void after(long delayMs, Runnable task);
     }

@@ -65,7 +65,7 @@ class ClientAppendTest {
                 TestSettings.segmentBytes(-1).withCompression(new CompressionSettings("gzip", -1, 9, 3)));
         for (LogSettings settings : broken) {
             // Given
-            SegmentedLog log = logs.open(LogSettings.defaults());
+            PartitionLog log = logs.open(LogSettings.defaults());
             long end = log.view().endOffset();
             log.configure(settings);
 
@@ -115,7 +115,7 @@ class ClientAppendTest {
                         throw e.getCause();
                     }
                 });
-        SegmentedLog log = new TestLogs(wrong, Path.of("/data")).open(LogSettings.defaults());
+        PartitionLog log = new TestLogs(wrong, Path.of("/data")).open(LogSettings.defaults());
         broken.set(true);
 
         assertThatThrownBy(() -> log.appendAsLeader(batch("good"), 3, Origin.CLIENT, 2000))

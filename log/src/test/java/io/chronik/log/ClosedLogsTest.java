@@ -20,7 +20,7 @@ class ClosedLogsTest {
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, DATA);
-    private SegmentedLog log;
+    private PartitionLog log;
 
     @BeforeEach
     void setUp() {
@@ -28,7 +28,7 @@ class ClosedLogsTest {
         log = logs.open(SETTINGS);
     }
 
-    private static AppendResult append(SegmentedLog log, int producer, int sequence) {
+    private static AppendResult append(PartitionLog log, int producer, int sequence) {
         return log.appendAsLeader(Batches.idempotent(producer, 0, sequence, "v" + sequence), 1, Origin.CLIENT, 2000);
     }
 
@@ -160,7 +160,7 @@ class ClosedLogsTest {
         log.advanceStartOffset(1);
         log.deleteOldSegments(1, 2000);
         boolean segmentIsThere = disk.exists(logs.segment(0));
-        logs.services().closedLogs().forget();
+        logs.closedLogs().forget();
         disk.kill();
         log = logs.open(SETTINGS);
 

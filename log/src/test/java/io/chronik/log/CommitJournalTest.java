@@ -23,14 +23,14 @@ class CommitJournalTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final List<Runnable> whenOld = new ArrayList<>();
     private final TestLogs logs = new TestLogs(disk, DATA).with(new AtOnce((_, task) -> whenOld.add(task)));
-    private final List<SegmentedLog> open = new ArrayList<>();
+    private final List<PartitionLog> open = new ArrayList<>();
 
     @BeforeEach
     void threeLogsWithOneDurableRecordEach() throws IOException {
         disk.createDirectories(DATA.resolve("partitions"));
         logs.with(LogStoreOptions.defaults().withJournalHalfBytes(64 << 10));
         openAll();
-        for (SegmentedLog log : open) {
+        for (PartitionLog log : open) {
             append(log, "first");
             TestLogs.sync(log);
         }
@@ -44,15 +44,15 @@ class CommitJournalTest {
         }
     }
 
-    private static void append(SegmentedLog log, String value) {
+    private static void append(PartitionLog log, String value) {
         var _ = log.appendAsLeader(Batches.of(1000, value), 1, Origin.CLIENT, 1000);
     }
 
     /// One round, in the journal alone.
-    private void journal(SegmentedLog... some) throws IOException {
-        assertThat(logs.services().journal().isReady()).isTrue();
-        List<SyncTask> tasks = Stream.of(some).map(SegmentedLog::syncTask).toList();
-        assertThat(logs.services().journal().sync(tasks)).isEmpty();
+    private void journal(PartitionLog... some) throws IOException {
+        assertThat(logs.journal().isReady()).isTrue();
+        List<SyncTask> tasks = Stream.of(some).map(PartitionLog::syncTask).toList();
+        assertThat(logs.journal().sync(tasks)).isEmpty();
         for (int i = 0; i < tasks.size(); i++) some[i].onSynced(tasks.get(i));
     }
 
@@ -70,8 +70,8 @@ class CommitJournalTest {
             if (operation == SimulatedDisk.Operation.SYNC && ofALog) throw new IOException("not to be synced");
         });
         for (String value : List.of("second", "third")) {
-            for (SegmentedLog log : open) append(log, value);
-            journal(open.toArray(SegmentedLog[]::new));
+            for (PartitionLog log : open) append(log, value);
+            journal(open.toArray(PartitionLog[]::new));
         }
         assertThat(open)
                 .allSatisfy(log -> assertThat(log.view().durableEndOffset()).isEqualTo(3));
@@ -87,15 +87,15 @@ class CommitJournalTest {
     @Test
     void smallAppendsAreJournaledWithoutBeingReadBack() throws IOException {
         // Given: one of them comes while the round before is under way.
-        SegmentedLog log = open.getFirst();
-        assertThat(logs.services().journal().isReady()).isTrue();
+        PartitionLog log = open.getFirst();
+        assertThat(logs.journal().isReady()).isTrue();
         disk.faults((operation, _) -> {
             if (operation == SimulatedDisk.Operation.READ) throw new IOException("not to be read");
         });
         append(log, "second");
         SyncTask task = log.syncTask();
         append(log, "third");
-        assertThat(logs.services().journal().sync(List.of(task))).isEmpty();
+        assertThat(logs.journal().sync(List.of(task))).isEmpty();
         log.onSynced(task);
         append(log, "fourth");
 
@@ -109,12 +109,12 @@ class CommitJournalTest {
 
     @Test
     void aRoundMayFollowBeforeTheOwnerHasHeardOfTheLast() throws IOException {
-        SegmentedLog log = open.getFirst();
-        assertThat(logs.services().journal().isReady()).isTrue();
+        PartitionLog log = open.getFirst();
+        assertThat(logs.journal().isReady()).isTrue();
 
         for (String value : List.of("second", "third")) {
             append(log, value);
-            assertThat(logs.services().journal().sync(List.of(log.syncTask()))).isEmpty();
+            assertThat(logs.journal().sync(List.of(log.syncTask()))).isEmpty();
         }
 
         assertThat(valuesAfterPowerCut(0)).containsExactly("0=first", "1=second", "2=third");
@@ -139,8 +139,8 @@ class CommitJournalTest {
     @Test
     void whatWasCutStaysCutAlthoughTheResetIsOverwrittenAndTheRoundBeforeItIsNot() throws IOException {
         // Given
-        SegmentedLog cut = open.getFirst();
-        SegmentedLog other = open.getLast();
+        PartitionLog cut = open.getFirst();
+        PartitionLog other = open.getLast();
         changeHalves();
         append(other, "second");
         journal(other);
@@ -187,29 +187,29 @@ class CommitJournalTest {
     @Test
     void aSegmentWhoseNameIsNotDurableIsNotForTheJournal() throws IOException {
         // Given
-        SegmentedLog fresh = logs.open(new TopicIdPartition(new Uuid(1, 9), new TopicPartition("orders", 9)), SETTINGS);
+        PartitionLog fresh = logs.open(new TopicIdPartition(new Uuid(1, 9), new TopicPartition("orders", 9)), SETTINGS);
         append(fresh, "first");
-        assertThat(logs.services().journal().isReady()).isTrue();
+        assertThat(logs.journal().isReady()).isTrue();
 
         // When
         SyncTask task = fresh.syncTask();
 
         // Then
-        assertThat(logs.services().journal().sync(List.of(task))).containsExactly(task);
+        assertThat(logs.journal().sync(List.of(task))).containsExactly(task);
     }
 
     @Test
     void aTaskFromBeforeATruncationIsNotForTheJournal() throws IOException {
         // Given
-        SegmentedLog log = open.getFirst();
+        PartitionLog log = open.getFirst();
         append(log, "second");
-        assertThat(logs.services().journal().isReady()).isTrue();
+        assertThat(logs.journal().isReady()).isTrue();
         SyncTask task = log.syncTask();
 
         // When
         log.truncateTo(1);
 
         // Then
-        assertThat(logs.services().journal().sync(List.of(task))).containsExactly(task);
+        assertThat(logs.journal().sync(List.of(task))).containsExactly(task);
     }
 }

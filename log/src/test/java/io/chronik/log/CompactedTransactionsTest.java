@@ -33,7 +33,7 @@ class CompactedTransactionsTest {
 
     private SimulatedDisk disk;
     private TestLogs logs;
-    private SegmentedLog log;
+    private PartitionLog log;
     private TransactionalProducer producer;
     private long nowMs;
 

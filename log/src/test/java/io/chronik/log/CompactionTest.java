@@ -34,7 +34,7 @@ class CompactionTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
     private final Map<String, String> expected = new TreeMap<>();
-    private SegmentedLog log;
+    private PartitionLog log;
 
     @BeforeEach
     void setUp() {
@@ -255,7 +255,7 @@ class CompactionTest {
 
         // When
         disk.remove(logs.directory().resolve(ProducerSnapshot.FILE));
-        SegmentedLog reopened = logs.open(SETTINGS);
+        PartitionLog reopened = logs.open(SETTINGS);
 
         // Then
         assertThat(reopened.appendAsLeader(Batches.idempotent(9, 0, 0, "mine"), 1, Origin.CLIENT, 2000))

@@ -47,7 +47,7 @@ final class CrashSimulation {
     private long nowMs = 10_000;
 
     /// Syncs files when the simulation says so, which is before anybody would have to wait for it.
-    private static final class JournalThread implements LogThreads.Background {
+    private static final class JournalThread implements BackgroundExecutor {
         @Nullable
         Runnable pending;
 
@@ -179,7 +179,7 @@ final class CrashSimulation {
 
     /// As it is done every few seconds: files that nobody uses are closed, those with something unsynced never.
     private void sweepSometimes() {
-        for (int i = random.nextInt(4); i > 1; i--) logs.services().openFiles().sweep();
+        for (int i = random.nextInt(4); i > 1; i--) logs.openFiles().sweep();
         if (random.nextInt(4) == 0) journalThread.runPending();
         if (random.nextInt(20) == 0) logs.runTailWork();
         if (random.nextInt(100) == 0) {
@@ -209,7 +209,7 @@ final class CrashSimulation {
     }
 
     private List<SyncTask> journal(List<SyncTask> tasks) throws IOException {
-        CommitJournal journal = logs.services().journal();
+        CommitJournal journal = logs.journal();
         if (!journal.isReady()) journalThread.runPending();
         journalThread.bytesSince += ROUND_BYTES;
         if (journalThread.bytesSince + ROUND_BYTES > journalHalfBytes) journalThread.runPending();
@@ -275,8 +275,8 @@ final class CrashSimulation {
         journalThread.runPending();
         all.forEach(SimulatedLog::close);
         if (random.nextInt(4) > 0) {
-            logs.services().journal().close();
-            if (random.nextInt(4) > 0) logs.services().closedLogs().write();
+            logs.journal().close();
+            if (random.nextInt(4) > 0) logs.closedLogs().write();
         }
         if (random.nextBoolean()) disk.kill();
         else disk.powerCut(random);

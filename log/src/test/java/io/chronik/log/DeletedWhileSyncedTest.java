@@ -16,7 +16,7 @@ class DeletedWhileSyncedTest {
     Path directory;
 
     private TestLogs logs;
-    private SegmentedLog log;
+    private PartitionLog log;
 
     @BeforeEach
     void setUp() {

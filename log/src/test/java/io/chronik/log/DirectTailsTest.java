@@ -24,7 +24,7 @@ class DirectTailsTest {
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"))
             .with(LIMITS)
             .with(LogStoreOptions.defaults().withJournalHalfBytes(64 << 10));
-    private final SegmentedLog log = logs.open(SETTINGS);
+    private final PartitionLog log = logs.open(SETTINGS);
     private long nowMs = 10_000;
 
     @Test
@@ -109,7 +109,7 @@ class DirectTailsTest {
 
     @Test
     void memoryIsUsedAgainAndAgain() throws IOException {
-        assertThat(logs.services().journal().isReady()).isTrue();
+        assertThat(logs.journal().isReady()).isTrue();
         appendAndSync(log, 1000);
 
         for (int i = 0; i < 30; i++) appendAndSync(log, 4000);
@@ -133,23 +133,23 @@ class DirectTailsTest {
     @Test
     void theJournalLetsGoOfManyLogsOnlyWhenTheirFilesHaveAll() throws IOException {
         // Given: so many that the whole file system is synced.
-        assertThat(logs.services().journal().isReady()).isTrue();
-        List<SegmentedLog> many = new ArrayList<>();
+        assertThat(logs.journal().isReady()).isTrue();
+        List<PartitionLog> many = new ArrayList<>();
         for (int i = 0; i < LIMITS.maxTails(); i++) {
             many.add(logs.open(new TopicIdPartition(TestLogs.ID.topicId(), 10 + i, "orders"), SETTINGS));
             appendAndSync(many.getLast(), 1000);
             append(many.getLast(), 10);
         }
-        List<SyncTask> round = many.stream().map(SegmentedLog::syncTask).toList();
-        assertThat(logs.services().journal().sync(round)).isEmpty();
+        List<SyncTask> round = many.stream().map(PartitionLog::syncTask).toList();
+        assertThat(logs.journal().sync(round)).isEmpty();
 
         // When
-        logs.services().journal().close();
+        logs.journal().close();
         disk.powerCut(new Random(1));
 
         // Then
         logs.begin();
-        for (SegmentedLog each : many) {
+        for (PartitionLog each : many) {
             assertThat(logs.open(each.id(), SETTINGS).view().endOffset()).isEqualTo(2);
         }
     }
@@ -198,20 +198,20 @@ class DirectTailsTest {
         return seen.contains(Operation.WRITE_DIRECTLY);
     }
 
-    private void appendAndJournal(SegmentedLog to, int bytes) throws IOException {
+    private void appendAndJournal(PartitionLog to, int bytes) throws IOException {
         append(to, bytes);
         SyncTask task = to.syncTask();
-        assertThat(logs.services().journal().sync(List.of(task))).isEmpty();
+        assertThat(logs.journal().sync(List.of(task))).isEmpty();
         to.onSynced(task);
         logs.runTailWork();
     }
 
-    private void appendAndSync(SegmentedLog to, int bytes) throws IOException {
+    private void appendAndSync(PartitionLog to, int bytes) throws IOException {
         append(to, bytes);
         TestLogs.sync(to);
     }
 
-    private void append(SegmentedLog to, int bytes) {
+    private void append(PartitionLog to, int bytes) {
         to.appendAsLeader(Batches.of(nowMs, "x".repeat(bytes)), 1, Origin.CLIENT, nowMs);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedAppendsTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
-    private SegmentedLog log;
+    private PartitionLog log;
 
     @BeforeEach
     void setUp() throws IOException {

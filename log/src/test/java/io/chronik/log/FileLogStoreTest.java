@@ -49,7 +49,7 @@ class FileLogStoreTest {
 
         // Then
         await().until(() -> log.view().durableEndOffset() == 1);
-        assertThat(store.stored()).containsExactly(new LogStore.Stored(TestLogs.ID.topicId(), 3));
+        assertThat(store.stored()).containsExactly(new StoredPartition(TestLogs.ID.topicId(), 3));
         assertThat(store.usage().logBytes()).isPositive();
         log.close();
         store.close();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FollowerLogTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
-    private SegmentedLog follower;
+    private PartitionLog follower;
 
     @BeforeEach
     void setUp() {
@@ -37,7 +37,7 @@ class FollowerLogTest {
 
     /// Three batches of two records each, of leader epoch 3, as the leader has them.
     private ByteBuffer fetched() throws IOException {
-        SegmentedLog leader = logs.open(
+        PartitionLog leader = logs.open(
                 new TopicIdPartition(new Uuid(8, 8), new TopicPartition("leader", 0)), LogSettings.defaults());
         for (int i = 0; i < 3; i++) {
             var _ = leader.appendAsLeader(Batches.of(1000, "a" + i, "b" + i), 3, Origin.CLIENT, 1000);
@@ -121,7 +121,7 @@ class FollowerLogTest {
         TestLogs.sync(follower);
 
         // When
-        SegmentedLog reopened = logs.open(LogSettings.defaults());
+        PartitionLog reopened = logs.open(LogSettings.defaults());
 
         // Then
         assertThat(reopened.view().epochAt(5)).hasValue(3);
@@ -143,7 +143,7 @@ class FollowerLogTest {
         assertThat(follower.view().startOffset()).isEqualTo(1000);
         assertThat(follower.view().endOffset()).isEqualTo(1000);
         assertThat(follower.view().producers()).isEmpty();
-        SegmentedLog reopened = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog reopened = logs.open(TestSettings.segmentBytes(1000));
         assertThat(reopened.view().startOffset()).isEqualTo(1000);
         assertThat(reopened.view().endOffset()).isEqualTo(1000);
         assertThat(disk.list(logs.directory())).noneMatch(name -> name.endsWith(PartitionDirectory.LOG_SUFFIX));
@@ -178,7 +178,7 @@ class FollowerLogTest {
         assertThat(answer).isEqualTo(new Appended(6));
         assertThat(follower.view().startOffset()).isEqualTo(1);
         TestLogs.sync(follower);
-        SegmentedLog reopened = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog reopened = logs.open(TestSettings.segmentBytes(1000));
         assertThat(reopened.view().startOffset()).isEqualTo(1);
         assertThat(reopened.view().endOffset()).isEqualTo(6);
     }
@@ -193,7 +193,7 @@ class FollowerLogTest {
                 SimulatedDisk failing = new SimulatedDisk();
                 failing.createDirectories(Path.of("/data/partitions"));
                 TestLogs run = new TestLogs(failing, Path.of("/data"));
-                SegmentedLog log = run.open(TestSettings.segmentBytes(1000));
+                PartitionLog log = run.open(TestSettings.segmentBytes(1000));
                 for (int i = 0; i < 3; i++) {
                     var _ = log.appendAsLeader(Batches.of(1000, "a" + i, "b" + i), 3, Origin.CLIENT, 1000);
                 }
@@ -231,7 +231,7 @@ class FollowerLogTest {
                 SimulatedDisk crashing = new SimulatedDisk();
                 crashing.createDirectories(Path.of("/data/partitions"));
                 TestLogs run = new TestLogs(crashing, Path.of("/data"));
-                SegmentedLog log = run.open(TestSettings.segmentBytes(1000));
+                PartitionLog log = run.open(TestSettings.segmentBytes(1000));
                 for (int i = 0; i < 6; i++) {
                     var _ = log.appendAsLeader(Batches.of(1000, "x".repeat(600) + i), 3, Origin.CLIENT, 1000);
                 }
@@ -260,7 +260,7 @@ class FollowerLogTest {
         }
     }
 
-    private static boolean truncates(SegmentedLog log, long endOffset) {
+    private static boolean truncates(PartitionLog log, long endOffset) {
         try {
             log.truncateTo(endOffset);
             return true;

@@ -53,7 +53,7 @@ class FullDiskTest {
     @Test
     void retentionMakesRoomWhereThereIsNone() throws IOException {
         // Given
-        SegmentedLog log = logs.open(TestSettings.segmentBytes(1_000));
+        PartitionLog log = logs.open(TestSettings.segmentBytes(1_000));
         for (int i = 0; i < 100; i++) log.appendAsLeader(Batches.of(1_000, "value"), 0, Origin.CLIENT, 1_000);
         TestLogs.sync(log);
         disk.capacity(disk.usedBytes());

@@ -23,7 +23,7 @@ class IndexMemoryTest {
     void overTheLimitTheIndexHardlyGrowsAndEveryOffsetIsStillFound() throws IOException {
         // Given
         disk.createDirectories(Path.of("/data/partitions"));
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         log.countIndexesIn(pool);
 
         // When

@@ -82,7 +82,7 @@ class LinuxDirectWritesTest {
         // Given: readers do not keep a log from its next tail.
         TestLogs logs =
                 new TestLogs(new FileDisk(), directory).with(new TailLimits(BLOCK, 2 * BLOCK, 64, 1 << 16, 1, 0, 0));
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         int rounds = Integer.getInteger("chronik.log.rounds", 400);
         int withZeros = 0;
 
@@ -103,7 +103,7 @@ class LinuxDirectWritesTest {
             }
         }
         log.close();
-        logs.services().tails().close();
+        logs.tails().close();
 
         // Then
         assertThat(withZeros).isGreaterThan(rounds / 4);
@@ -117,7 +117,7 @@ class LinuxDirectWritesTest {
         return task;
     }
 
-    private static void append(SegmentedLog log) {
+    private static void append(PartitionLog log) {
         log.appendAsLeader(Batches.of(1, valueAt(log.view().endOffset())), 1, Origin.CLIENT, 1);
     }
 

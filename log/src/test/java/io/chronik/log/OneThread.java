@@ -7,7 +7,7 @@ import java.util.List;
 /// No thread but the caller's: a sync is done when it is asked for, and background work at once.
 public final class OneThread implements LogThreads {
     @Override
-    public Background background(String name) {
+    public BackgroundExecutor background(String name) {
         return new AtOnce();
     }
 

@@ -30,17 +30,17 @@ class OpenFilesTest {
     }
 
     private OpenFiles files() {
-        return logs.services().openFiles();
+        return logs.openFiles();
     }
 
-    private static SegmentFile lastFile(SegmentedLog log) {
+    private static SegmentFile lastFile(PartitionLog log) {
         return ((LogState) log.view()).segments().getLast().file();
     }
 
     @Test
     void aLogThatNobodyUsesBetweenTwoSweepsHasNoOpenFileAndNoTail() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, "a");
         TestLogs.sync(log);
         files().sweep();
@@ -61,7 +61,7 @@ class OpenFilesTest {
     @Test
     void aLogInUseKeepsItsFileAndItsTail() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
 
         // When
         for (int i = 0; i < 5; i++) {
@@ -78,7 +78,7 @@ class OpenFilesTest {
     @Test
     void aFileStaysOpenUntilAllThatWasWrittenToItIsSynced() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, "a");
         SyncTask task = log.syncTask();
         append(log, "b");
@@ -100,7 +100,7 @@ class OpenFilesTest {
     @Test
     void aCompleteSegmentStaysOpenUntilItIsSynced() throws IOException {
         // Given
-        SegmentedLog log = logs.open(TestSettings.segmentBytes(300));
+        PartitionLog log = logs.open(TestSettings.segmentBytes(300));
 
         // When
         for (int i = 0; i < 12; i++) append(log, "value " + i);
@@ -120,7 +120,7 @@ class OpenFilesTest {
     @Test
     void aSliceKeepsItsFileOpenUntilItIsSent() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, "a");
         TestLogs.sync(log);
         try (LogSlice slice = log.view().read(0, 1, 100, true)) {
@@ -190,7 +190,7 @@ class OpenFilesTest {
     @Test
     void appendsAndReadsGoOnWhileFilesAreSwept() throws Exception {
         // Given
-        SegmentedLog log = logs.open(TestSettings.segmentBytes(20_000));
+        PartitionLog log = logs.open(TestSettings.segmentBytes(20_000));
         AtomicBoolean done = new AtomicBoolean();
         OpenFiles files = files();
         Thread sweeper = new Thread(() -> {

@@ -22,7 +22,7 @@ class ProducerMemoryTest {
             new MemoryLimit(MemoryKind.PRODUCERS, 1, 100 * 20 * ProducerMemory.ENTRY_BYTES, 1, 1), (_, _) -> {});
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
-    private SegmentedLog log;
+    private PartitionLog log;
 
     @BeforeEach
     void setUp() {
@@ -45,7 +45,7 @@ class ProducerMemoryTest {
     @Test
     void aLogWithFewProducersStillTakesNewOnes() throws IOException {
         // Given
-        SegmentedLog other = logs.open(new TopicIdPartition(new Uuid(8, 8), 0, "other"), LogSettings.defaults());
+        PartitionLog other = logs.open(new TopicIdPartition(new Uuid(8, 8), 0, "other"), LogSettings.defaults());
         other.countProducersIn(pool);
 
         // When

@@ -27,7 +27,7 @@ class RecoveryTest {
     /// Batches of an idempotent producer with two records each, in one segment or several; killed, not closed.
     private List<String> killedLog(LogSettings settings) throws IOException {
         disk.createDirectories(Path.of("/data/partitions"));
-        SegmentedLog log = logs.open(settings);
+        PartitionLog log = logs.open(settings);
         List<String> values = new ArrayList<>();
         for (int i = 0; i < BATCHES; i++) {
             String first = "first-" + i;
@@ -42,7 +42,7 @@ class RecoveryTest {
         return values;
     }
 
-    private static SegmentedLog appendable(SegmentedLog log) {
+    private static PartitionLog appendable(PartitionLog log) {
         long end = log.view().endOffset();
         AppendResult result = log.appendAsLeader(Batches.of(9000, "next"), 9, Origin.CLIENT, 9_000);
         assertThat(result).isEqualTo(new Appended(end, end, -1));
@@ -58,7 +58,7 @@ class RecoveryTest {
         for (int size = ends.get(BATCHES - 4); size <= whole.length; size++) {
             // When
             disk.replace(logs.segment(0), Arrays.copyOf(whole, size));
-            SegmentedLog log = logs.open(LogSettings.defaults());
+            PartitionLog log = logs.open(LogSettings.defaults());
 
             // Then
             int kept = 0;
@@ -87,7 +87,7 @@ class RecoveryTest {
             byte[] grown = Arrays.copyOf(whole, whole.length + tailBytes);
             for (int i = 0; i < tailBytes; i++) grown[whole.length + i] = (byte) tail.applyAsInt(i);
             disk.replace(logs.segment(0), grown);
-            SegmentedLog log = logs.open(LogSettings.defaults());
+            PartitionLog log = logs.open(LogSettings.defaults());
 
             // Then
             assertThat(log.view().damaged()).isFalse();
@@ -105,7 +105,7 @@ class RecoveryTest {
         disk.corrupt(logs.segment(0), ends.get(9) + byteInBatch, 0x01);
 
         // When
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
 
         // Then
         LogView view = log.view();
@@ -149,7 +149,7 @@ class RecoveryTest {
 
         // When
         disk.remove(logs.segment(0));
-        SegmentedLog log = logs.open(SMALL);
+        PartitionLog log = logs.open(SMALL);
 
         // Then
         assertThat(log.view().damage()).containsExactly(new DamagedRange(0, 0, 0, 0, second));
@@ -166,7 +166,7 @@ class RecoveryTest {
 
         // When
         disk.replace(logs.segment(0), Arrays.copyOf(whole, ends.get(14) + 5));
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
 
         // Then
         assertThat(log.view().damagedFromOffset()).isEqualTo(30);
@@ -202,7 +202,7 @@ class RecoveryTest {
                 // When
                 if (missing) disk.remove(path);
                 else if (before.length > 0) disk.corrupt(path, before.length / 2, 0x10);
-                SegmentedLog log = logs.open(SMALL);
+                PartitionLog log = logs.open(SMALL);
 
                 // Then
                 LogView view = log.view();
@@ -210,7 +210,7 @@ class RecoveryTest {
                 assertThat(view.damaged()).as(name).isFalse();
                 assertThat(view.epochAt(15)).as(name).hasValue(1);
                 assertThat(view.epochAt(16)).as(name).hasValue(2);
-                assertThat(view.endOf(2)).as(name).isEqualTo(new LogView.EpochEnd(2, 32));
+                assertThat(view.endOf(2)).as(name).isEqualTo(new EpochEnd(2, 32));
                 assertThat(view.firstAtOrAfter(1001, 100).orElseThrow().offset())
                         .isEqualTo(1);
                 assertThat(view.maxTimestamp(100).orElseThrow().offset()).isEqualTo(1);
@@ -229,7 +229,7 @@ class RecoveryTest {
         // Given
         killedLog(LogSettings.defaults());
         logs.stop(logs.open(LogSettings.defaults()));
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         log.appendAsLeader(Batches.of(1000, "behind"), 3, Origin.CLIENT, 6_000);
         TestLogs.sync(log);
         disk.kill();
@@ -237,7 +237,7 @@ class RecoveryTest {
         disk.corrupt(logs.segment(0), 100, 1);
 
         // When
-        SegmentedLog reopened = logs.open(LogSettings.defaults());
+        PartitionLog reopened = logs.open(LogSettings.defaults());
 
         // Then
         assertThat(reopened.view().endOffset()).isEqualTo(41);
@@ -252,7 +252,7 @@ class RecoveryTest {
         logs.stop(logs.open(LogSettings.defaults()));
         byte[] before = disk.content(logs.segment(0));
         disk.corrupt(logs.segment(0), ends.get(9) + byteInBatch, 0x01);
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
 
         // When
         List<String> served =
@@ -271,7 +271,7 @@ class RecoveryTest {
     void whatAFailedSyncLeftInThePageCacheOnlyIsNotTaken(boolean syncBeforeOpen) throws IOException {
         // Given
         List<String> values = killedLog(LogSettings.defaults());
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         log.appendAsLeader(Batches.of(7_000, "lost", "too"), 9, Origin.CLIENT, 7_000);
         disk.faults((operation, path) -> {
             if (operation == SimulatedDisk.Operation.SYNC) throw new IOException("Input/output error");
@@ -283,7 +283,7 @@ class RecoveryTest {
         // When
         logs.failure.set(null);
         logs.syncBeforeOpen(syncBeforeOpen);
-        SegmentedLog again = logs.open(LogSettings.defaults());
+        PartitionLog again = logs.open(LogSettings.defaults());
 
         // Then
         assertThat(TestLogs.readAll(again.view(), 0)).isEqualTo(values);

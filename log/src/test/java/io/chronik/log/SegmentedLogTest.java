@@ -39,7 +39,7 @@ class SegmentedLogTest {
     @Test
     void returnsWhatWasAppendedAtTheOffsetsThatWereTold() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
 
         // When
         AppendResult first = append(log, Batches.of(1000, "a", "b"));
@@ -55,7 +55,7 @@ class SegmentedLogTest {
     @Test
     void createsNoFileBeforeTheFirstAppend() {
         // When
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         log.beginEpoch(4);
         log.close();
 
@@ -66,7 +66,7 @@ class SegmentedLogTest {
     @Test
     void isDurableOnlyAfterASync() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "a"));
         assertThat(log.view().durableEndOffset()).isZero();
 
@@ -80,7 +80,7 @@ class SegmentedLogTest {
     @Test
     void aSyncDoesNotCoverWhatWasAppendedAfterItWasTaken() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "a"));
         SyncTask task = log.syncTask();
         append(log, Batches.of(1000, "b"));
@@ -97,7 +97,7 @@ class SegmentedLogTest {
     @Test
     void findsEverythingAgainAfterAnUncleanStop() throws IOException {
         // Given
-        SegmentedLog log = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog log = logs.open(TestSettings.segmentBytes(1000));
         List<String> expected = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
             append(log, Batches.of(1000 + i, "value " + i));
@@ -106,14 +106,14 @@ class SegmentedLogTest {
         TestLogs.sync(log);
 
         // When
-        SegmentedLog reopened = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog reopened = logs.open(TestSettings.segmentBytes(1000));
 
         // Then
         assertThat(reopened.view().endOffset()).isEqualTo(100);
         assertThat(reopened.view().durableEndOffset()).isEqualTo(100);
         assertThat(reopened.view().damaged()).isFalse();
         assertThat(TestLogs.readAll(reopened.view(), 0)).isEqualTo(expected);
-        assertThat(reopened.view().endOf(1)).isEqualTo(new LogView.EpochEnd(1, 100));
+        assertThat(reopened.view().endOf(1)).isEqualTo(new EpochEnd(1, 100));
         assertThat(reopened.view().firstAtOrAfter(1050, 100).orElseThrow().offset())
                 .isEqualTo(50);
     }
@@ -121,7 +121,7 @@ class SegmentedLogTest {
     @Test
     void limitsASliceToWholeBatchesBelowTheLimit() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         for (int i = 0; i < 2000; i++) append(log, Batches.of(1000 + i, "v" + i));
         int batchBytes = Batches.of(1000, "v1000").sizeInBytes();
 
@@ -145,7 +145,7 @@ class SegmentedLogTest {
     @Test
     void refusesOffsetsOutsideTheLog() {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "a", "b"));
         log.advanceStartOffset(1);
 
@@ -158,7 +158,7 @@ class SegmentedLogTest {
     @Test
     void answersADuplicateWithItsOriginalOffsetAlsoAfterARestart() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "x"));
         append(log, Batches.idempotent(9, 0, 0, "a", "b"));
         append(log, Batches.idempotent(9, 0, 2, "c"));
@@ -166,7 +166,7 @@ class SegmentedLogTest {
 
         // When
         AppendResult sameProcess = append(log, Batches.idempotent(9, 0, 0, "a", "b"));
-        SegmentedLog reopened = logs.open(LogSettings.defaults());
+        PartitionLog reopened = logs.open(LogSettings.defaults());
         AppendResult afterCrash = append(reopened, Batches.idempotent(9, 0, 2, "c"));
         AppendResult gap = append(reopened, Batches.idempotent(9, 0, 4, "d"));
         AppendResult old = append(reopened, Batches.idempotent(9, 0, 3, "d"));
@@ -181,7 +181,7 @@ class SegmentedLogTest {
     @Test
     void deletesWholeOldSegmentsOnlyAndRemembersWhereItStarts() throws IOException {
         // Given
-        SegmentedLog log = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog log = logs.open(TestSettings.segmentBytes(1000));
         for (int i = 0; i < 100; i++) append(log, Batches.of(1000 + i, "value " + i));
         TestLogs.sync(log);
         log.advanceStartOffset(55);
@@ -193,7 +193,7 @@ class SegmentedLogTest {
         assertThat(freed).isPositive();
         assertThat(log.view().startOffset()).isEqualTo(55);
         assertThat(logs.segment(0)).doesNotExist();
-        SegmentedLog reopened = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog reopened = logs.open(TestSettings.segmentBytes(1000));
         assertThat(reopened.view().startOffset()).isEqualTo(55);
         assertThat(reopened.view().damaged()).isFalse();
         assertThat(TestLogs.readAll(reopened.view(), 55)).contains("55=value 55", "99=value 99");
@@ -202,13 +202,13 @@ class SegmentedLogTest {
     @Test
     void keepsItsEndWhenRetentionHasTakenEverything() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "a", "b"));
         TestLogs.sync(log);
 
         // When
         log.deleteOldSegments(2, Long.MAX_VALUE / 2);
-        SegmentedLog reopened = logs.open(LogSettings.defaults());
+        PartitionLog reopened = logs.open(LogSettings.defaults());
 
         // Then
         assertThat(reopened.view().startOffset()).isEqualTo(2);
@@ -218,7 +218,7 @@ class SegmentedLogTest {
     @Test
     void aSliceOutlivesTheDeletionOfItsSegment() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "a"));
         TestLogs.sync(log);
         try (LogSlice slice = log.view().read(0, 1, 100, true)) {
@@ -233,7 +233,7 @@ class SegmentedLogTest {
     @Test
     void aBatchDoesNotOvertakeOneThatWasTurnedAwayFromALogWithoutItsBeginning() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "removed", "kept"));
         TestLogs.sync(log);
         log.advanceStartOffset(1);
@@ -256,14 +256,14 @@ class SegmentedLogTest {
 
     @Test
     void aBatchIsKnownAgainWhenFiveMoreWentToAnotherLeaderMeanwhile() {
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         for (int i = 0; i < 10; i++) append(log, Batches.idempotent(9, 0, i, "value"));
         assertThat(append(log, Batches.idempotent(9, 0, 0, "value"))).isEqualTo(new Duplicate(0, 0, -1));
     }
 
     @Test
     void aBatchThatHasOvertakenItsProducersFirstOneIsRefused() {
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         assertThat(append(log, Batches.idempotent(9, 0, 2, "c")))
                 .isInstanceOfSatisfying(
                         Rejected.class,
@@ -274,7 +274,7 @@ class SegmentedLogTest {
 
     @Test
     void aProducerOfAnEarlierTopicOfTheNameBeginsWithTheSequenceThatItHas() {
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         log.admitFormerProducers();
         assertThat(append(log, Batches.idempotent(9, 0, 2, "c"))).isInstanceOf(Appended.class);
         assertThat(append(log, Batches.idempotent(9, 0, 3, "d"))).isInstanceOf(Appended.class);
@@ -284,14 +284,14 @@ class SegmentedLogTest {
     @Test
     void whereAProducerMayHaveBeenForgottenAnySequenceIsItsFirst() {
         // When records were removed
-        SegmentedLog shorter = logs.open(LogSettings.defaults());
+        PartitionLog shorter = logs.open(LogSettings.defaults());
         append(shorter, Batches.of(1000, "a", "b"));
         shorter.advanceStartOffset(1);
         assertThat(append(shorter, Batches.idempotent(9, 0, 2, "c"))).isInstanceOf(Appended.class);
 
         // When the log is older than producers are known
         long later = 3_000 + LogStoreOptions.defaults().producerIdExpirationMs();
-        SegmentedLog old = logs.open(LogSettings.defaults());
+        PartitionLog old = logs.open(LogSettings.defaults());
         old.truncateTo(0);
         append(old, Batches.of(1000, "a"));
         assertThat(old.appendAsLeader(Batches.idempotent(8, 0, 2, "c"), 1, Origin.CLIENT, later))
@@ -301,7 +301,7 @@ class SegmentedLogTest {
     @Test
     void truncatesToABatchBoundaryAndForgetsWhatWasAbove() throws IOException {
         // Given
-        SegmentedLog log = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog log = logs.open(TestSettings.segmentBytes(1000));
         for (int i = 0; i < 50; i++) append(log, Batches.idempotent(9, 0, i, "value " + i));
         TestLogs.sync(log);
 
@@ -311,7 +311,7 @@ class SegmentedLogTest {
         // Then
         assertThat(log.view().endOffset()).isEqualTo(20);
         assertThat(append(log, Batches.idempotent(9, 0, 20, "again"))).isEqualTo(new Appended(20, 20, -1));
-        SegmentedLog reopened = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog reopened = logs.open(TestSettings.segmentBytes(1000));
         assertThat(TestLogs.readAll(reopened.view(), 19)).containsExactly("19=value 19", "20=again");
         assertThat(reopened.view().damaged()).isFalse();
     }
@@ -319,7 +319,7 @@ class SegmentedLogTest {
     @Test
     void writesFilesThatKafkaReads() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         for (int i = 0; i < 10; i++) append(log, Batches.of(1000, "value " + i));
         log.close();
 
@@ -340,15 +340,15 @@ class SegmentedLogTest {
     @Test
     void opensACleanlyClosedLogWithoutReadingItsSegments() throws IOException {
         // Given
-        SegmentedLog log = logs.open(LogSettings.defaults());
+        PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.idempotent(9, 0, 0, "a"));
         logs.stop(log);
 
         // When
-        SegmentedLog reopened = logs.open(LogSettings.defaults());
+        PartitionLog reopened = logs.open(LogSettings.defaults());
 
         // Then
-        assertThat(logs.services().openFiles().count()).isZero();
+        assertThat(logs.openFiles().count()).isZero();
         assertThat(reopened.view().endOffset()).isEqualTo(1);
         assertThat(append(reopened, Batches.idempotent(9, 0, 0, "a"))).isEqualTo(new Duplicate(0, 0, -1));
     }
@@ -356,7 +356,7 @@ class SegmentedLogTest {
     @Test
     void findsTheFirstRecordOfTheLargestTimestamp() throws IOException {
         // Given
-        SegmentedLog log = logs.open(TestSettings.segmentBytes(1000));
+        PartitionLog log = logs.open(TestSettings.segmentBytes(1000));
         for (int i = 0; i < 30; i++) append(log, Batches.of(1000 + i, "a"));
         append(log, Batches.of(9000, "max"));
         append(log, Batches.of(9000, "also max"));
@@ -377,7 +377,7 @@ class SegmentedLogTest {
         // Given: the checkpoint has its first batch, and the next one can't be written.
         SimulatedDisk disk = new SimulatedDisk();
         TestLogs simulated = new TestLogs(disk, Path.of("/data"));
-        SegmentedLog log = simulated.open(LogSettings.defaults());
+        PartitionLog log = simulated.open(LogSettings.defaults());
         append(log, Batches.idempotent(9, 0, 0, "a"));
         TestLogs.sync(log);
         log.deleteOldSegments(1, 2_000);
@@ -390,7 +390,7 @@ class SegmentedLogTest {
 
         // When
         disk.kill();
-        SegmentedLog opened = simulated.open(LogSettings.defaults());
+        PartitionLog opened = simulated.open(LogSettings.defaults());
 
         // Then
         assertThat(append(opened, Batches.idempotent(9, 0, 2, "c"))).isEqualTo(new Appended(2, 2, -1));

@@ -20,7 +20,7 @@ final class SimulatedLog {
     private long startOffset;
     private int epoch = 1;
     private int valueCount;
-    SegmentedLog log;
+    PartitionLog log;
 
     /// One appended batch.
     private record Entry(
@@ -38,7 +38,7 @@ final class SimulatedLog {
         }
     }
 
-    SimulatedLog(TopicIdPartition id, Random random, SegmentedLog log) {
+    SimulatedLog(TopicIdPartition id, Random random, PartitionLog log) {
         this.id = id;
         this.random = random;
         this.log = log;

@@ -149,8 +149,8 @@ public final class SimulatedLogs {
         }
     }
 
-    public List<LogStore.Stored> stored() {
-        List<LogStore.Stored> stored = new ArrayList<>();
+    public List<StoredPartition> stored() {
+        List<StoredPartition> stored = new ArrayList<>();
         for (String name : disk.list(services.partitions().directory())) {
             PartitionDirectory.identify(name).ifPresent(stored::add);
         }

@@ -25,7 +25,7 @@ final class TestLogs {
     private LogServices services;
 
     /// Where the commit journal has its files synced: at once, unless a test wants to choose.
-    private LogThreads.Background journalBackground = new AtOnce();
+    private BackgroundExecutor journalBackground = new AtOnce();
 
     TestLogs(Disk disk, Path dataDir) {
         this.disk = disk;
@@ -43,7 +43,7 @@ final class TestLogs {
                 new OpenFiles(disk, options.maxOpenFiles(), sweep -> {}),
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, dataDir.resolve("partitions")),
-                closedLogs(),
+                readClosedLogs(),
                 Runnable::run,
                 options,
                 foundDurable,
@@ -68,7 +68,7 @@ final class TestLogs {
         }
     }
 
-    private ClosedLogs closedLogs() {
+    private ClosedLogs readClosedLogs() {
         try {
             return ClosedLogs.open(disk, dataDir);
         } catch (IOException e) {
@@ -98,7 +98,7 @@ final class TestLogs {
         return this;
     }
 
-    TestLogs with(LogThreads.Background background) {
+    TestLogs with(BackgroundExecutor background) {
         journalBackground = background;
         return this;
     }
@@ -121,12 +121,28 @@ final class TestLogs {
         foundDurable = wanted;
     }
 
+    CommitJournal journal() {
+        return services.journal();
+    }
+
+    ClosedLogs closedLogs() {
+        return services.closedLogs();
+    }
+
+    DirectTails tails() {
+        return services.tails();
+    }
+
+    OpenFiles openFiles() {
+        return services.openFiles();
+    }
+
     LogServices services() {
         return services;
     }
 
     /// Opens as a new process would: nothing is known but what is on disk.
-    SegmentedLog open(LogSettings settings) {
+    PartitionLog open(LogSettings settings) {
         try {
             begin();
             return open(ID, settings);
@@ -144,12 +160,12 @@ final class TestLogs {
         services.journal().forgetReplayed(lastSequence);
     }
 
-    SegmentedLog open(TopicIdPartition id, LogSettings settings) throws IOException {
+    PartitionLog open(TopicIdPartition id, LogSettings settings) throws IOException {
         return LogOpener.open(id, services, settings, 5_000, log -> {});
     }
 
     /// A clean stop of the log, which was opened last.
-    void stop(SegmentedLog log) throws IOException {
+    void stop(PartitionLog log) throws IOException {
         log.close();
         services.closedLogs().write();
     }

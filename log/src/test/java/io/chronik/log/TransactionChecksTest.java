@@ -23,7 +23,7 @@ class TransactionChecksTest {
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
-    private SegmentedLog log;
+    private PartitionLog log;
 
     @BeforeEach
     void setUp() {
@@ -171,7 +171,7 @@ class TransactionChecksTest {
         assertThat(write(EPOCH, 1)).isInstanceOf(Appended.class);
     }
 
-    private static void write(SegmentedLog log, int batches) {
+    private static void write(PartitionLog log, int batches) {
         for (int i = 0; i < batches; i++) log.appendAsLeader(Batches.of(1000, "plain"), 1, Origin.CLIENT, 2000);
     }
 

@@ -57,7 +57,7 @@ final class TransactionalProducer {
         epoch = 0;
         sequence = 0;
         open = false;
-        for (LogView.ActiveProducer known : log.producers()) {
+        for (ActiveProducer known : log.producers()) {
             if (known.producerId() != id) continue;
             epoch = known.producerEpoch();
             sequence = known.lastSequence() + 1;

@@ -35,7 +35,7 @@ class TransactionsTest {
     private TestLogs logs;
     private Random random;
     private List<TransactionalProducer> producers;
-    private SegmentedLog log;
+    private PartitionLog log;
     private long nowMs;
 
     @BeforeEach
@@ -174,8 +174,8 @@ class TransactionsTest {
     }
 
     /// Another log that has fetched all of this one, in answers of other sizes than those of the appends.
-    private SegmentedLog replica() throws IOException {
-        SegmentedLog follower = logs.open(FOLLOWER, TestSettings.segmentBytes(2500));
+    private PartitionLog replica() throws IOException {
+        PartitionLog follower = logs.open(FOLLOWER, TestSettings.segmentBytes(2500));
         while (follower.view().endOffset() < log.view().endOffset()) {
             try (LogSlice slice = log.view().read(follower.view().endOffset(), Long.MAX_VALUE, 700, true)) {
                 ByteBuffer fetched = slice.copy();
@@ -221,7 +221,7 @@ class TransactionsTest {
 
     private static Map<Long, Long> open(LogView view) {
         Map<Long, Long> open = new TreeMap<>();
-        for (LogView.ActiveProducer producer : view.producers()) {
+        for (ActiveProducer producer : view.producers()) {
             if (producer.transactionStart() >= 0) open.put(producer.producerId(), producer.transactionStart());
         }
         return open;

@@ -94,7 +94,7 @@ class UnreadPagesTest {
         // Given
         SimulatedDisk disk = new SimulatedDisk();
         disk.createDirectories(Path.of("/data/partitions"));
-        SegmentedLog log = new TestLogs(disk, Path.of("/data")).open(LogSettings.defaults());
+        PartitionLog log = new TestLogs(disk, Path.of("/data")).open(LogSettings.defaults());
         // When
         appendMebibytes(log, 19);
         // Then
@@ -110,7 +110,7 @@ class UnreadPagesTest {
         // Given
         SimulatedDisk disk = new SimulatedDisk();
         disk.createDirectories(Path.of("/data/partitions"));
-        SegmentedLog log = new TestLogs(disk, Path.of("/data")).open(LogSettings.defaults());
+        PartitionLog log = new TestLogs(disk, Path.of("/data")).open(LogSettings.defaults());
         for (int i = 0; i < 4; i++) {
             // When
             appendMebibytes(log, 9);

@@ -28,7 +28,7 @@ class UntimedRecordsTest {
 
     @Test
     void areKeptForTheWholeRetentionTimeSinceTheLastAppend() throws IOException {
-        SegmentedLog log = appendedTwice(deleting());
+        PartitionLog log = appendedTwice(deleting());
 
         assertKeptForTheWholeTime(log);
     }
@@ -36,8 +36,8 @@ class UntimedRecordsTest {
     @Test
     void areKeptAsLongOnFollowers() throws IOException {
         // Given
-        SegmentedLog leader = appendedTwice(deleting());
-        SegmentedLog follower = new TestLogs(disk, Path.of("/follower")).open(deleting());
+        PartitionLog leader = appendedTwice(deleting());
+        PartitionLog follower = new TestLogs(disk, Path.of("/follower")).open(deleting());
         follower.appendAsFollower(Batches.of(UNTIMED, "first"), 0);
 
         // When
@@ -51,7 +51,7 @@ class UntimedRecordsTest {
     @Test
     void areKeptAsLongAfterACleanStop() throws IOException {
         // Given
-        SegmentedLog log = appendedTwice(deleting());
+        PartitionLog log = appendedTwice(deleting());
 
         // When
         logs.stop(log);
@@ -76,7 +76,7 @@ class UntimedRecordsTest {
     @Test
     void areKeptAsLongAfterAPowerCutThatLeavesATornTail() throws IOException {
         // Given
-        SegmentedLog log = appendedTwice(deleting());
+        PartitionLog log = appendedTwice(deleting());
         append(log, UNTIMED, "torn", LAST_APPEND_MS);
 
         // When
@@ -89,7 +89,7 @@ class UntimedRecordsTest {
     @Test
     void goByTheirFileWhereTheCheckpointDoesNotTell() throws IOException {
         // Given
-        SegmentedLog log = appendedTwice(deleting());
+        PartitionLog log = appendedTwice(deleting());
         List<String> lines = new java.util.ArrayList<>(checkpointOf(log).lines());
         lines.replaceAll(line -> line.startsWith("segment") ? line.substring(0, line.lastIndexOf(' ')) : line);
 
@@ -103,7 +103,7 @@ class UntimedRecordsTest {
     @Test
     void keepASegmentWhoseOtherRecordsAreOld() throws IOException {
         // Given
-        SegmentedLog log = logs.open(deleting());
+        PartitionLog log = logs.open(deleting());
         append(log, 5, "old", 0);
         append(log, UNTIMED, "new", LAST_APPEND_MS);
         TestLogs.sync(log);
@@ -114,7 +114,7 @@ class UntimedRecordsTest {
     @Test
     void areKeptAsLongAfterATruncationBehindThem() throws IOException {
         // Given
-        SegmentedLog log = appendedTwice(deleting());
+        PartitionLog log = appendedTwice(deleting());
         append(log, 5, "cut off", LAST_APPEND_MS);
 
         // When
@@ -127,7 +127,7 @@ class UntimedRecordsTest {
     @Test
     void areNotCompactedBeforeTheMinimumLagIsOver() throws IOException {
         // Given
-        SegmentedLog log = appendedTwice(compacting());
+        PartitionLog log = appendedTwice(compacting());
 
         // When
         Optional<Compaction> early = log.prepareCompaction(3, LAST_APPEND_MS + RETENTION_MS - 1);
@@ -141,7 +141,7 @@ class UntimedRecordsTest {
     @Test
     void areAsOldAfterACompactionAsBefore() throws IOException {
         // Given
-        SegmentedLog log = appendedTwice(compacting());
+        PartitionLog log = appendedTwice(compacting());
         Compaction compaction = log.prepareCompaction(3, 100_000).orElseThrow();
 
         // When
@@ -155,21 +155,21 @@ class UntimedRecordsTest {
         assertKeptForTheWholeTime(log);
     }
 
-    private SegmentedLog appendedTwice(LogSettings settings) throws IOException {
-        SegmentedLog log = logs.open(settings);
+    private PartitionLog appendedTwice(LogSettings settings) throws IOException {
+        PartitionLog log = logs.open(settings);
         append(log, UNTIMED, "first", 0);
         append(log, UNTIMED, "last", LAST_APPEND_MS);
         TestLogs.sync(log);
         return log;
     }
 
-    private void append(SegmentedLog log, long timestamp, String value, long nowMs) {
+    private void append(PartitionLog log, long timestamp, String value, long nowMs) {
         disk.time(nowMs);
         var appended = log.appendAsLeader(Batches.of(timestamp, value), 0, Origin.CLIENT, nowMs);
         assertThat(appended).isInstanceOf(AppendResult.Appended.class);
     }
 
-    private static void assertKeptForTheWholeTime(SegmentedLog log) {
+    private static void assertKeptForTheWholeTime(PartitionLog log) {
         long end = log.view().endOffset();
         assertThat(log.deleteOldSegments(end, LAST_APPEND_MS + RETENTION_MS)).isZero();
         assertThat(log.deleteOldSegments(end, LAST_APPEND_MS + RETENTION_MS + 1))
@@ -177,7 +177,7 @@ class UntimedRecordsTest {
         assertThat(log.view().startOffset()).isEqualTo(end);
     }
 
-    private static MemoryRecords lastOf(SegmentedLog log) throws IOException {
+    private static MemoryRecords lastOf(PartitionLog log) throws IOException {
         long end = log.view().endOffset();
         try (LogSlice slice = log.view().read(end - 1, end, 1 << 20, true)) {
             return MemoryRecords.readableRecords(slice.copy());
@@ -190,14 +190,13 @@ class UntimedRecordsTest {
     }
 
     private PartitionDirectory directory() throws IOException {
-        return new PartitionDirectory(disk, logs.services().partitions(), TestLogs.ID);
+        return new PartitionDirectory(disk, new DirectorySync(disk, logs.directory().getParent()), TestLogs.ID);
     }
 
     /// As a stop would write it.
-    private LogCheckpoint checkpointOf(SegmentedLog log) throws IOException {
+    private LogCheckpoint checkpointOf(PartitionLog log) throws IOException {
         logs.stop(log);
-        return logs.services()
-                .closedLogs()
+        return logs.closedLogs()
                 .take(TestLogs.ID.topicId(), TestLogs.ID.partition())
                 .orElseThrow()
                 .checkpoint();

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.EpochEnd;
 import io.chronik.log.LogView;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -8,7 +9,7 @@ public sealed interface FollowerCheck {
     /// Records from `view`, up to the log's end, and its high watermark.
     record Serve(PartitionView view) implements FollowerCheck {}
 
-    record Diverged(LogView.EpochEnd end, PartitionView view) implements FollowerCheck {}
+    record Diverged(EpochEnd end, PartitionView view) implements FollowerCheck {}
 
     record OutOfRange(long startOffset, long endOffset) implements FollowerCheck {}
 

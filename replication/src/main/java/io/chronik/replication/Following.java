@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.EpochEnd;
 import io.chronik.log.LogFailure;
 import io.chronik.log.LogView;
 import io.chronik.log.PartitionLog.FollowerAppend;
@@ -192,8 +193,8 @@ final class Following implements Role {
     /// and ends at `endOffset`: behind what both have of that epoch.
     private long commonEnd(int epoch, long endOffset) {
         LogView log = replica.log.view();
-        LogView.EpochEnd own = log.endOf(epoch);
-        long ownEnd = own.equals(LogView.EpochEnd.UNDEFINED) ? log.startOffset() : own.endOffset();
+        EpochEnd own = log.endOf(epoch);
+        long ownEnd = own.equals(EpochEnd.UNDEFINED) ? log.startOffset() : own.endOffset();
         return Math.max(log.startOffset(), Math.min(endOffset, ownEnd));
     }
 

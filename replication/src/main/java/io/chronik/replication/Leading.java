@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.EpochEnd;
 import io.chronik.log.AppendResult;
 import io.chronik.log.EndMarker;
 import io.chronik.log.LogFailure;
@@ -267,8 +268,8 @@ final class Leading implements Role {
         if (progress.isStale(follower, position.nodeEpoch())) return refused(Errors.STALE_BROKER_EPOCH);
         LogView log = view.log();
         if (position.lastFetchedEpoch() >= 0) {
-            LogView.EpochEnd end = log.endOf(position.lastFetchedEpoch());
-            if (end.equals(LogView.EpochEnd.UNDEFINED)) return refused(Errors.UNKNOWN_LEADER_EPOCH);
+            EpochEnd end = log.endOf(position.lastFetchedEpoch());
+            if (end.equals(EpochEnd.UNDEFINED)) return refused(Errors.UNKNOWN_LEADER_EPOCH);
             if (end.epoch() != position.lastFetchedEpoch() || end.endOffset() < position.fetchOffset()) {
                 return Optional.of(new FollowerCheck.Diverged(end, view));
             }

@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.log.StoredPartition;
 import io.chronik.log.DiskSyncer;
 import io.chronik.log.LogSettings;
 import io.chronik.log.LogStore;
@@ -27,7 +28,7 @@ final class SimulatedStore implements LogStore {
     }
 
     @Override
-    public List<Stored> stored() {
+    public List<StoredPartition> stored() {
         return logs.stored();
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.server.fetch;
 
+import io.chronik.log.EpochEnd;
 import io.chronik.log.LogDamaged;
 import io.chronik.log.LogFailure;
 import io.chronik.log.LogSlice;
@@ -150,9 +151,9 @@ final class PartitionReader {
                 .setPreferredReadReplica(FetchResponse.INVALID_PREFERRED_REPLICA_ID)
                 .setRecords(MemoryRecords.EMPTY);
         if (target.lastFetchedEpoch() >= 0) {
-            LogView.EpochEnd shared = log.endOf(target.lastFetchedEpoch());
+            EpochEnd shared = log.endOf(target.lastFetchedEpoch());
             // Nothing here says where that epoch ended. Who leads knows all there is; a follower may only be behind.
-            if (shared.equals(LogView.EpochEnd.UNDEFINED))
+            if (shared.equals(EpochEnd.UNDEFINED))
                 return failed(target, view.leading() ? Errors.OFFSET_OUT_OF_RANGE : Errors.OFFSET_NOT_AVAILABLE);
             if (shared.epoch() != target.lastFetchedEpoch() || shared.endOffset() < target.fetchOffset()) {
                 return data.setDivergingEpoch(

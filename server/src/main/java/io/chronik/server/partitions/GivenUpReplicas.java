@@ -1,5 +1,6 @@
 package io.chronik.server.partitions;
 
+import io.chronik.log.StoredPartition;
 import io.chronik.base.Lane;
 import io.chronik.log.LogFailure;
 import io.chronik.log.LogStore;
@@ -136,7 +137,7 @@ final class GivenUpReplicas {
         List<Partition> replicated =
                 open.stream().filter(this::hasOtherReplicas).toList();
         if (replicated.isEmpty()) return;
-        Set<LogStore.Stored> listed = new HashSet<>(store.stored());
+        Set<StoredPartition> listed = new HashSet<>(store.stored());
         for (Partition partition : replicated) {
             PartitionView view = partition.view();
             boolean gone = view.log().sizeBytes() > 0
@@ -153,8 +154,8 @@ final class GivenUpReplicas {
                 .isPresent();
     }
 
-    private static LogStore.Stored stored(TopicIdPartition id) {
-        return new LogStore.Stored(id.topicId(), id.partition());
+    private static StoredPartition stored(TopicIdPartition id) {
+        return new StoredPartition(id.topicId(), id.partition());
     }
 
     private void giveUp(Partition partition, ReplicaLoss loss) {

@@ -1,6 +1,6 @@
 package io.chronik.server.partitions;
 
-import io.chronik.log.LogView.ActiveProducer;
+import io.chronik.log.ActiveProducer;
 import io.chronik.log.StableEnd;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;

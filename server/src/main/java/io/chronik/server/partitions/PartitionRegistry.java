@@ -1,5 +1,6 @@
 package io.chronik.server.partitions;
 
+import io.chronik.log.StoredPartition;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
@@ -366,7 +367,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
 
     /// Puts partitions aside that lie on this disk but that the metadata does not know, or has elsewhere.
     private void quarantineStrays(ClusterImage image) {
-        for (LogStore.Stored stored : store.stored()) {
+        for (StoredPartition stored : store.stored()) {
             Uuid topicId = stored.topicId();
             boolean known = image.topic(topicId)
                     .filter(topic -> stored.partition() < topic.partitions().size())

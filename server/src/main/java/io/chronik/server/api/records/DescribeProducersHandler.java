@@ -1,5 +1,6 @@
 package io.chronik.server.api.records;
 
+import io.chronik.log.ActiveProducer;
 import io.chronik.log.LogView;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -54,7 +55,7 @@ public final class DescribeProducersHandler implements ApiHandler {
             case PartitionLookup.Found.Local(Partition replica) -> {
                 if (replica.view().role() == PartitionView.Role.IDLE)
                     yield answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
-                for (LogView.ActiveProducer producer : replica.view().log().producers()) {
+                for (ActiveProducer producer : replica.view().log().producers()) {
                     answer.activeProducers()
                             .add(new ProducerState()
                                     .setProducerId(producer.producerId())

@@ -1,5 +1,6 @@
 package io.chronik.server.api.records;
 
+import io.chronik.log.EpochEnd;
 import io.chronik.log.LogView;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -46,7 +47,7 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler {
                 if (!view.leading()) yield answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
                 Errors stale = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), view.leaderEpoch());
                 if (stale != Errors.NONE) yield answer.setErrorCode(stale.code());
-                LogView.EpochEnd end = view.log().endOf(asked.leaderEpoch());
+                EpochEnd end = view.log().endOf(asked.leaderEpoch());
                 yield answer.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
             }
         };

@@ -1,6 +1,8 @@
 package io.chronik.server.quorum.raft;
 
+import io.chronik.log.BackgroundExecutor;
 import io.chronik.log.Disk;
+import io.chronik.log.EpochEnd;
 import io.chronik.log.LogDamaged;
 import io.chronik.log.LogSettings;
 import io.chronik.log.LogSlice;
@@ -8,8 +10,8 @@ import io.chronik.log.LogStoreOptions;
 import io.chronik.log.LogThreads;
 import io.chronik.log.LogView;
 import io.chronik.log.OffsetOutOfRange;
-import io.chronik.log.PartitionLog;
 import io.chronik.log.PartitionLog.FollowerAppend;
+import io.chronik.log.PartitionLog;
 import io.chronik.log.SingleLog;
 import io.chronik.log.SyncTask;
 import java.io.IOException;
@@ -63,13 +65,13 @@ public final class ChronikRaftLog implements RaftLog {
 
     private final PartitionLog log;
     private final SnapshotFiles snapshots;
-    private final LogThreads.Background background;
+    private final BackgroundExecutor background;
     private final long retentionBytes;
     private boolean dirty;
     private volatile long highWatermark;
 
     private ChronikRaftLog(
-            PartitionLog log, SnapshotFiles snapshots, LogThreads.Background background, long retentionBytes) {
+            PartitionLog log, SnapshotFiles snapshots, BackgroundExecutor background, long retentionBytes) {
         this.log = log;
         this.snapshots = snapshots;
         this.background = background;
@@ -84,7 +86,7 @@ public final class ChronikRaftLog implements RaftLog {
     /// snapshot holds.
     public static ChronikRaftLog open(
             Disk disk, Path directory, int segmentBytes, long retentionBytes, LogThreads threads) {
-        LogThreads.Background background = threads.background("metadata-log-background");
+        BackgroundExecutor background = threads.background("metadata-log-background");
         try {
             disk.createDirectories(directory);
             SnapshotFiles snapshots = SnapshotFiles.open(disk, directory, background);
@@ -270,8 +272,8 @@ public final class ChronikRaftLog implements RaftLog {
     @Override
     public OffsetAndEpoch endOffsetForEpoch(int epoch) {
         LogView view = log.view();
-        LogView.EpochEnd end = view.endOf(epoch);
-        if (end.equals(LogView.EpochEnd.UNDEFINED)) return new OffsetAndEpoch(view.endOffset(), lastEpoch(view));
+        EpochEnd end = view.endOf(epoch);
+        if (end.equals(EpochEnd.UNDEFINED)) return new OffsetAndEpoch(view.endOffset(), lastEpoch(view));
         Optional<OffsetAndEpoch> earliest = snapshots.earliest();
         // An epoch that ends where the log begins: it is the snapshot that knows the epoch before that.
         if (end.epoch() == epoch && earliest.isPresent() && earliest.get().offset() == end.endOffset()) {
