@@ -30,7 +30,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// One batch of `batchBytes` with records of 1 KiB (or one of 100 B): checked, appended, looked up.
+/// One batch of `batchBytes` with records of 1 KiB (or one of 100 B): validated and appended.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -46,8 +46,6 @@ public class LogBenchmark {
     private Path directory = Path.of("");
     private @Nullable FileLogStore store;
     private @Nullable PartitionLog log;
-    private OffsetIndex index = new OffsetIndex(0);
-    private long asked;
 
     @Setup(Level.Iteration)
     public void setUp() throws IOException {
@@ -63,8 +61,6 @@ public class LogBenchmark {
         store = FileLogStore.open(new FileDisk(), directory, LogStoreOptions.defaults(), new Silent());
         log = store.openOrCreate(
                 new TopicIdPartition(Uuid.randomUuid(), new TopicPartition("bench", 0)), LogSettings.defaults(), 1000);
-        index = new OffsetIndex(0);
-        for (int i = 0; i < 100_000; i++) index.append(i * 10L, i * 4096);
     }
 
     @TearDown(Level.Iteration)
@@ -87,12 +83,6 @@ public class LogBenchmark {
         batch.putLong(0, 0);
         if (log == null) throw new IllegalStateException("not set up");
         return log.appendAsLeader(records, 1, Origin.CLIENT, 1000);
-    }
-
-    @Benchmark
-    public int findInIndex() {
-        asked = (asked + 7919) % 1_000_000;
-        return index.floorPosition(asked);
     }
 
     private static final class Silent implements DiskSyncer.Listener {
