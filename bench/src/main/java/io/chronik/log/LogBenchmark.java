@@ -1,6 +1,11 @@
 package io.chronik.log;
 
 import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.batch.BatchValidator;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.DiskSyncer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

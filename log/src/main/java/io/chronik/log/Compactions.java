@@ -1,6 +1,16 @@
 package io.chronik.log;
 
 import io.chronik.base.Invariant;
+import io.chronik.log.checkpoint.Checkpoints;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.CompactionRule;
+import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.cleaner.SegmentCompaction;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.epoch.EpochHistory;
+import io.chronik.log.producer.ProducerStates;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

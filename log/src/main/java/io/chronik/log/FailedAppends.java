@@ -1,6 +1,9 @@
 package io.chronik.log;
 
-import io.chronik.log.Disk.DiskFile;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,11 @@
 package io.chronik.log;
 
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.file.DirectTail;
+import io.chronik.log.file.DirectTails;
+import io.chronik.log.file.TailChoice;
+import io.chronik.log.file.UnreadPages;
+import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,5 +1,8 @@
 package io.chronik.log;
 
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.SmallFiles;
+import io.chronik.log.epoch.EpochHistory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

@@ -1,5 +1,10 @@
 package io.chronik.log;
 
+import io.chronik.log.disk.Disk;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.segment.Damage;
+import io.chronik.log.segment.LogFiles;
+import io.chronik.log.segment.SegmentIndexes;
 import java.io.IOException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;

@@ -1,5 +1,13 @@
 package io.chronik.log;
 
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.producer.ProducerStates;
+import io.chronik.log.recovery.Recovery;
+import io.chronik.log.segment.Damage;
+import io.chronik.log.segment.IndexFiles;
+import io.chronik.log.segment.LogFiles;
+import io.chronik.log.segment.SegmentIndexes;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -33,7 +41,8 @@ final class LogOpener {
         LogFiles files = new LogFiles(services.disk(), directory, services.openFiles(), indexes, damage);
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
         Recovery recovery = new Recovery(files, settings, producers, services.foundDurable(), nowMs);
-        Recovery.Recovered recovered = recovery.run(services.closedLogs().take(directory.topicId(), directory.partition()));
+        Recovery.Recovered recovered =
+                recovery.run(services.closedLogs().take(directory.topicId(), directory.partition()));
         return new SegmentedLog(new LogHome(services, files), settings, recovered, onClosed);
     }
 }

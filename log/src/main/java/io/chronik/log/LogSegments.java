@@ -1,6 +1,17 @@
 package io.chronik.log;
 
-import io.chronik.log.Disk.DiskFile;
+import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.file.SegmentFile;
+import io.chronik.log.file.UnreadPages;
+import io.chronik.log.read.LogState;
+import io.chronik.log.segment.Damage;
+import io.chronik.log.segment.RollRule;
+import io.chronik.log.segment.Segment;
+import io.chronik.log.segment.SegmentIndex;
+import io.chronik.log.segment.SegmentIndexes;
+import io.chronik.log.segment.SegmentReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -248,7 +259,8 @@ final class LogSegments {
         }
         List<Path> old = swap.apply(home.disk(), home.directory());
         List<Segment> next = new ArrayList<>();
-        for (Segment.Facts facts : swap.outputs()) next.add(Segment.of(facts, home.files().segmentFile(facts.baseOffset())));
+        for (Segment.Facts facts : swap.outputs())
+            next.add(Segment.of(facts, home.files().segmentFile(facts.baseOffset())));
         next.addAll(all.subList(sources.size(), all.size()));
         keep(next);
         return old;

@@ -1,5 +1,15 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.ClosedLogs;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.DirectorySync;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.FailedSync;
+import io.chronik.log.file.DirectTails;
+import io.chronik.log.file.OpenFiles;
+import io.chronik.log.segment.IndexCache;
+import io.chronik.log.sync.CommitJournal;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;

@@ -1,5 +1,8 @@
 package io.chronik.log;
 
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.file.StoredPartition;
+import io.chronik.log.sync.DiskSyncer;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;

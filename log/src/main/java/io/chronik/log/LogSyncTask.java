@@ -1,5 +1,10 @@
 package io.chronik.log;
 
+import io.chronik.log.read.LogState;
+import io.chronik.log.segment.Segment;
+import io.chronik.log.sync.DurableMark;
+import io.chronik.log.sync.JournalPart;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

@@ -1,6 +1,10 @@
 package io.chronik.log;
 
-import java.util.concurrent.Executor;
+import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.disk.LogBackground;
+import io.chronik.log.sync.DiskSyncer;
+import io.chronik.log.sync.GroupCommitSyncer;
+import io.chronik.log.sync.SyncRound;
 
 /// Where a log directory has its work done that no owner of a log may wait for. Whoever opens the directory decides:
 /// threads, or turns of a simulator that has only one. In a simulation [LogStoreOptions#syncThreads()] is 1, and the

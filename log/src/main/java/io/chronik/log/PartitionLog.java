@@ -1,6 +1,13 @@
 package io.chronik.log;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.log.batch.AppendResult;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.producer.StableEnd;
+import io.chronik.log.read.LogView;
+import io.chronik.log.sync.SyncTask;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;

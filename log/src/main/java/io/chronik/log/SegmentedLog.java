@@ -2,9 +2,34 @@ package io.chronik.log;
 
 import io.chronik.base.Invariant;
 import io.chronik.base.MemoryPool;
-import io.chronik.log.AppendResult.Appended;
-import io.chronik.log.LogSettings.Durability;
-import io.chronik.log.Recovery.Recovered;
+import io.chronik.log.batch.AppendDecision;
+import io.chronik.log.batch.AppendResult;
+import io.chronik.log.batch.AppendResult.Appended;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.batch.FetchedBatches;
+import io.chronik.log.checkpoint.CheckpointWriter;
+import io.chronik.log.checkpoint.Checkpoints;
+import io.chronik.log.checkpoint.SmallFiles;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.Retention;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.Durability;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.RecentBatches;
+import io.chronik.log.producer.ClientAppend;
+import io.chronik.log.producer.CoordinatorAppend;
+import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.producer.ProducerStates;
+import io.chronik.log.producer.StableEnd;
+import io.chronik.log.read.LogState;
+import io.chronik.log.read.LogView;
+import io.chronik.log.recovery.Recovery.Recovered;
+import io.chronik.log.segment.HeaderReplay;
+import io.chronik.log.segment.IndexMemory;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.log.segment.Segment;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -45,12 +70,15 @@ final class SegmentedLog implements PartitionLog {
         this.settings = settings;
         this.onClosed = onClosed;
         this.segments = new LogSegments(home, recovered.segments(), recovered.rolled(), this::requestCheckpoint);
-        this.extent =
-                new LogExtent(SmallFiles.of(home.files()), recovered.startOffset(), recovered.endOffset(), recovered.epochs());
+        this.extent = new LogExtent(
+                SmallFiles.of(home.files()), recovered.startOffset(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
         this.synced = new SyncProgress(home, segments.last(), extent.end());
         this.checkpoints = new Checkpoints(
-                new CheckpointWriter(home.files(), home.services().closedLogs(), home.services().background()),
+                new CheckpointWriter(
+                        home.files(),
+                        home.services().closedLogs(),
+                        home.services().background()),
                 home.services().options().checkpointBytes(),
                 recovered.recoveryPoint());
         this.compactions =

@@ -1,5 +1,18 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.ClosedLogs;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.disk.DirectorySync;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.DirectTails;
+import io.chronik.log.file.OpenFiles;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.segment.IndexCache;
+import io.chronik.log.sync.CommitJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;

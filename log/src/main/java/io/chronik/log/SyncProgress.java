@@ -1,5 +1,9 @@
 package io.chronik.log;
 
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogState;
+import io.chronik.log.segment.Segment;
+import io.chronik.log.sync.DurableMark;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

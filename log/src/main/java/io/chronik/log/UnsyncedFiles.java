@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,10 @@
 package io.chronik.log;
 
+import io.chronik.log.disk.BackgroundExecutor;
+
 /// Background work that whoever asks for it does. What is to be done later is told to `delayed`.
-record AtOnce(Delayed delayed) implements BackgroundExecutor {
-    interface Delayed {
+public record AtOnce(Delayed delayed) implements BackgroundExecutor {
+    public interface Delayed {
         void after(long delayMs, Runnable task);
     }
 

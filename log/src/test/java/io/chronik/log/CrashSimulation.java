@@ -1,6 +1,14 @@
 package io.chronik.log;
 
 import io.chronik.log.SimulatedLog.Asked;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.TailLimits;
+import io.chronik.log.sync.AdaptiveSyncRound;
+import io.chronik.log.sync.CommitJournal;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

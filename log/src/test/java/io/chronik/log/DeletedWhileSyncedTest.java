@@ -3,6 +3,9 @@ package io.chronik.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

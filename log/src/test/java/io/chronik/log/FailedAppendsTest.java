@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.SimulatedDisk.Operation;
+import io.chronik.log.batch.AppendResult;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.LogFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;

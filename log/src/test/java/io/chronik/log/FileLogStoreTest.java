@@ -5,6 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.StoredPartition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

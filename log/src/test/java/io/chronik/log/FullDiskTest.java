@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.batch.AppendResult;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.LogFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -2,6 +2,9 @@ package io.chronik.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.sync.JournaledSyncRound;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,9 @@
 package io.chronik.log;
 
+import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.sync.DiskSyncer;
+import io.chronik.log.sync.SyncRound;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

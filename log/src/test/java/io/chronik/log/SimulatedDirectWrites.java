@@ -1,6 +1,7 @@
 package io.chronik.log;
 
-import io.chronik.log.Disk.DiskFile;
+import io.chronik.log.disk.DirectWrites;
+import io.chronik.log.disk.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,5 +1,8 @@
 package io.chronik.log;
 
+import io.chronik.log.disk.DirectWrites;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.file.PartitionDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

@@ -1,8 +1,13 @@
 package io.chronik.log;
 
-import io.chronik.log.AppendResult.Appended;
-import io.chronik.log.AppendResult.Duplicate;
 import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.batch.AppendResult;
+import io.chronik.log.batch.AppendResult.Appended;
+import io.chronik.log.batch.AppendResult.Duplicate;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

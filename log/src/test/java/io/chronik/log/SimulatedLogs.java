@@ -1,5 +1,21 @@
 package io.chronik.log;
 
+import io.chronik.log.checkpoint.ClosedLogs;
+import io.chronik.log.checkpoint.HighWatermarks;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.DirectorySync;
+import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.DirectTails;
+import io.chronik.log.file.OpenFiles;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.StoredPartition;
+import io.chronik.log.segment.IndexCache;
+import io.chronik.log.sync.AdaptiveSyncRound;
+import io.chronik.log.sync.CommitJournal;
+import io.chronik.log.sync.JournalReplay;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

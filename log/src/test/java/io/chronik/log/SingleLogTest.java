@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.log.PartitionLog.FollowerAppend;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

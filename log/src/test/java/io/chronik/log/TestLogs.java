@@ -1,5 +1,24 @@
 package io.chronik.log;
 
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.ClosedLogs;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.disk.DirectorySync;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.DirectTails;
+import io.chronik.log.file.OpenFiles;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.TailLimits;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.IndexCache;
+import io.chronik.log.sync.CommitJournal;
+import io.chronik.log.sync.JournalReplay;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -11,13 +30,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /// Logs on some disk without threads: background work runs at once, syncs when a test asks for them.
-final class TestLogs {
-    static final TopicIdPartition ID = new TopicIdPartition(new Uuid(7, 7), new TopicPartition("orders", 3));
+public final class TestLogs {
+    public static final TopicIdPartition ID = new TopicIdPartition(new Uuid(7, 7), new TopicPartition("orders", 3));
 
     private final Disk disk;
     private final Path dataDir;
-    final AtomicReference<Throwable> failure = new AtomicReference<>();
-    final List<Throwable> syncFailures = new ArrayList<>();
+    public final AtomicReference<Throwable> failure = new AtomicReference<>();
+    public final List<Throwable> syncFailures = new ArrayList<>();
     private boolean foundDurable;
     private long sessions;
     private TailLimits tailLimits = TailLimits.of(0);
@@ -27,7 +46,7 @@ final class TestLogs {
     /// Where the commit journal has its files synced: at once, unless a test wants to choose.
     private BackgroundExecutor journalBackground = new AtOnce();
 
-    TestLogs(Disk disk, Path dataDir) {
+    public TestLogs(Disk disk, Path dataDir) {
         this.disk = disk;
         this.dataDir = dataDir;
         this.services = services(LogStoreOptions.defaults());
@@ -93,47 +112,47 @@ final class TestLogs {
                 d.tailBytes());
     }
 
-    TestLogs with(LogStoreOptions options) {
+    public TestLogs with(LogStoreOptions options) {
         services = services(options);
         return this;
     }
 
-    TestLogs with(BackgroundExecutor background) {
+    public TestLogs with(BackgroundExecutor background) {
         journalBackground = background;
         return this;
     }
 
     /// From the next process on.
-    TestLogs with(TailLimits limits) {
+    public TestLogs with(TailLimits limits) {
         tailLimits = limits;
         return this;
     }
 
     /// What direct tails have asked to be done later: a sweep, and writing out.
-    void runTailWork() {
+    public void runTailWork() {
         List<Runnable> due = List.copyOf(tailWork);
         tailWork.clear();
         due.forEach(Runnable::run);
     }
 
     /// Whether what the last process left is made durable with one call before logs are opened.
-    void syncBeforeOpen(boolean wanted) {
+    public void syncBeforeOpen(boolean wanted) {
         foundDurable = wanted;
     }
 
-    CommitJournal journal() {
+    public CommitJournal journal() {
         return services.journal();
     }
 
-    ClosedLogs closedLogs() {
+    public ClosedLogs closedLogs() {
         return services.closedLogs();
     }
 
-    DirectTails tails() {
+    public DirectTails tails() {
         return services.tails();
     }
 
-    OpenFiles openFiles() {
+    public OpenFiles openFiles() {
         return services.openFiles();
     }
 
@@ -142,7 +161,7 @@ final class TestLogs {
     }
 
     /// Opens as a new process would: nothing is known but what is on disk.
-    PartitionLog open(LogSettings settings) {
+    public PartitionLog open(LogSettings settings) {
         try {
             begin();
             return open(ID, settings);
@@ -152,7 +171,7 @@ final class TestLogs {
     }
 
     /// As a new process, before it opens logs.
-    void begin() throws IOException {
+    public void begin() throws IOException {
         services = services(services.options());
         long lastSequence = JournalReplay.run(
                 disk, dataDir.resolve(CommitJournal.FILE), dataDir.resolve("partitions"), !foundDurable);
@@ -160,32 +179,32 @@ final class TestLogs {
         services.journal().forgetReplayed(lastSequence);
     }
 
-    PartitionLog open(TopicIdPartition id, LogSettings settings) throws IOException {
+    public PartitionLog open(TopicIdPartition id, LogSettings settings) throws IOException {
         return LogOpener.open(id, services, settings, 5_000, log -> {});
     }
 
     /// A clean stop of the log, which was opened last.
-    void stop(PartitionLog log) throws IOException {
+    public void stop(PartitionLog log) throws IOException {
         log.close();
         services.closedLogs().write();
     }
 
-    static void sync(PartitionLog log) throws IOException {
+    public static void sync(PartitionLog log) throws IOException {
         SyncTask task = log.syncTask();
         task.sync();
         log.onSynced(task);
     }
 
-    Path directory() {
+    public Path directory() {
         return dataDir.resolve("partitions").resolve(PartitionDirectory.name(ID.topicId(), ID.partition()));
     }
 
-    Path segment(long baseOffset) {
+    public Path segment(long baseOffset) {
         return directory().resolve(String.format(java.util.Locale.ROOT, "%020d.log", baseOffset));
     }
 
     /// `offset=value` of everything from `offset` to the end, slice by slice.
-    static List<String> readAll(LogView view, long offset) throws IOException {
+    public static List<String> readAll(LogView view, long offset) throws IOException {
         List<String> values = new ArrayList<>();
         long next = offset;
         while (next < view.endOffset()) {

@@ -1,26 +1,27 @@
 package io.chronik.log;
 
-import io.chronik.log.LogSettings.CompactionSettings;
-import io.chronik.log.LogSettings.CompressionSettings;
-import io.chronik.log.LogSettings.MessageSettings;
-import io.chronik.log.LogSettings.RetentionSettings;
-import io.chronik.log.LogSettings.SegmentSettings;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.CompactionSettings;
+import io.chronik.log.config.LogSettings.CompressionSettings;
+import io.chronik.log.config.LogSettings.MessageSettings;
+import io.chronik.log.config.LogSettings.RetentionSettings;
+import io.chronik.log.config.LogSettings.SegmentSettings;
 import org.apache.kafka.common.record.TimestampType;
 
 /// Kafka's defaults, but for what the method says.
-final class TestSettings {
+public final class TestSettings {
     private static final LogSettings DEFAULTS = LogSettings.defaults();
 
     private TestSettings() {}
 
     /// With an index that has something in it.
-    static LogSettings segmentBytes(int bytes) {
+    public static LogSettings segmentBytes(int bytes) {
         SegmentSettings segment = DEFAULTS.segment();
         return DEFAULTS.withSegment(
                 new SegmentSettings(bytes, segment.indexBytes(), 200, segment.ms(), segment.jitterMs()));
     }
 
-    static LogSettings compacted(int segmentBytes) {
+    public static LogSettings compacted(int segmentBytes) {
         RetentionSettings retention = DEFAULTS.retention();
         CompactionSettings compaction = DEFAULTS.compaction();
         return segmentBytes(segmentBytes)
@@ -34,13 +35,13 @@ final class TestSettings {
     }
 
     /// `compression.type`, with each codec's default level.
-    static LogSettings compression(String type) {
+    public static LogSettings compression(String type) {
         CompressionSettings codecs = DEFAULTS.compression();
         return DEFAULTS.withCompression(
                 new CompressionSettings(type, codecs.gzipLevel(), codecs.lz4Level(), codecs.zstdLevel()));
     }
 
-    static LogSettings logAppendTime(String compressionType) {
+    public static LogSettings logAppendTime(String compressionType) {
         MessageSettings message = DEFAULTS.message();
         return compression(compressionType)
                 .withMessage(new MessageSettings(

@@ -1,6 +1,6 @@
 package io.chronik.replication;
 
-import io.chronik.log.AppendResult.RecordError;
+import io.chronik.log.batch.AppendResult.RecordError;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 

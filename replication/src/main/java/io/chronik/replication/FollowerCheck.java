@@ -1,7 +1,6 @@
 package io.chronik.replication;
 
-import io.chronik.log.EpochEnd;
-import io.chronik.log.LogView;
+import io.chronik.log.epoch.EpochEnd;
 import org.apache.kafka.common.protocol.Errors;
 
 /// What a leader answers a follower's fetch with.

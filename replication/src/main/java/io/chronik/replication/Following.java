@@ -1,9 +1,9 @@
 package io.chronik.replication;
 
-import io.chronik.log.EpochEnd;
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogView;
 import io.chronik.log.PartitionLog.FollowerAppend;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.epoch.EpochEnd;
+import io.chronik.log.read.LogView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

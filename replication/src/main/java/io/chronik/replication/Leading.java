@@ -1,11 +1,11 @@
 package io.chronik.replication;
 
-import io.chronik.log.EpochEnd;
-import io.chronik.log.AppendResult;
-import io.chronik.log.EndMarker;
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogView;
 import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.batch.AppendResult;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.epoch.EpochEnd;
+import io.chronik.log.read.LogView;
 import io.chronik.replication.Partition.CoordinatorAppend;
 import java.util.Optional;
 import java.util.function.Supplier;

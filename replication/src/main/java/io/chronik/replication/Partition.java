@@ -1,12 +1,12 @@
 package io.chronik.replication;
 
 import io.chronik.base.Lane;
-import io.chronik.log.Compaction;
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.EndMarker;
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogSettings;
 import io.chronik.log.PartitionLog;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.sync.DiskSyncer;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;

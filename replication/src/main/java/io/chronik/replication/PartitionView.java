@@ -1,7 +1,7 @@
 package io.chronik.replication;
 
-import io.chronik.log.LogView;
-import io.chronik.log.StableEnd;
+import io.chronik.log.producer.StableEnd;
+import io.chronik.log.read.LogView;
 
 /// What others may see of a partition replica: an immutable state, published by its lane after each change.
 /// `highWatermark` (exclusive) bounds what consumers may read, `stableEnd` what those may who want decided records

@@ -1,10 +1,10 @@
 package io.chronik.replication;
 
 import io.chronik.base.Lane;
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.LogView;
 import io.chronik.log.PartitionLog;
-import io.chronik.log.SyncTask;
+import io.chronik.log.read.LogView;
+import io.chronik.log.sync.DiskSyncer;
+import io.chronik.log.sync.SyncTask;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.chronik.replication;
 
 import io.chronik.log.FileLogStore;
-import io.chronik.log.LogSettings;
-import io.chronik.log.LogStoreOptions;
 import io.chronik.log.ManualSyncer;
 import io.chronik.log.OneThread;
 import io.chronik.log.SimulatedDisk;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

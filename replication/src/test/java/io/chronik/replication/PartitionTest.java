@@ -3,7 +3,7 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
-import io.chronik.log.LogSettings;
+import io.chronik.log.config.LogSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;

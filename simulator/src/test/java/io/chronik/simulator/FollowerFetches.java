@@ -1,8 +1,8 @@
 package io.chronik.simulator;
 
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogSlice;
-import io.chronik.log.OffsetOutOfRange;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.replication.FetchPoint;
 import io.chronik.replication.Fetched;
 import io.chronik.replication.FollowerCheck;

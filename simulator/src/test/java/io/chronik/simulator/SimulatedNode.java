@@ -1,8 +1,8 @@
 package io.chronik.simulator;
 
-import io.chronik.log.LogStoreOptions;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedLogs;
+import io.chronik.log.config.LogStoreOptions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;

@@ -1,11 +1,11 @@
 package io.chronik.simulator;
 
-import io.chronik.log.StoredPartition;
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.LogSettings;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedLogs;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.file.StoredPartition;
+import io.chronik.log.sync.DiskSyncer;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.TopicIdPartition;

@@ -1,7 +1,7 @@
 package io.chronik.simulator;
 
-import io.chronik.log.LogSettings;
-import io.chronik.log.LogSettings.SegmentSettings;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.SegmentSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;

@@ -1,7 +1,7 @@
 package io.chronik.bench.broker;
 
-import io.chronik.log.Disk;
-import io.chronik.log.FileDisk;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

@@ -1,9 +1,9 @@
 package io.chronik.bench.probe;
 
 import io.chronik.bench.broker.Directories;
-import io.chronik.log.Disk;
-import io.chronik.log.Disk.DiskFile;
-import io.chronik.log.FileDisk;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.disk.FileDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

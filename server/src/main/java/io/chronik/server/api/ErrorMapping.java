@@ -1,8 +1,8 @@
 package io.chronik.server.api;
 
-import io.chronik.log.LogDamaged;
-import io.chronik.log.LogFailure;
-import io.chronik.log.OffsetOutOfRange;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.AppendOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;

@@ -1,12 +1,12 @@
 package io.chronik.server.config;
 
-import io.chronik.log.LogSettings;
-import io.chronik.log.LogSettings.CompactionSettings;
-import io.chronik.log.LogSettings.CompressionSettings;
-import io.chronik.log.LogSettings.Durability;
-import io.chronik.log.LogSettings.MessageSettings;
-import io.chronik.log.LogSettings.RetentionSettings;
-import io.chronik.log.LogSettings.SegmentSettings;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.CompactionSettings;
+import io.chronik.log.config.LogSettings.CompressionSettings;
+import io.chronik.log.config.LogSettings.Durability;
+import io.chronik.log.config.LogSettings.MessageSettings;
+import io.chronik.log.config.LogSettings.RetentionSettings;
+import io.chronik.log.config.LogSettings.SegmentSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;

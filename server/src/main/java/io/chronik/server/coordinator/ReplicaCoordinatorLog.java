@@ -1,9 +1,9 @@
 package io.chronik.server.coordinator;
 
 import io.chronik.coordinators.CoordinatorLog;
-import io.chronik.log.EndMarker;
-import io.chronik.log.LogSlice;
-import io.chronik.log.LogView;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;

@@ -1,11 +1,11 @@
 package io.chronik.server.fetch;
 
-import io.chronik.log.EpochEnd;
-import io.chronik.log.LogDamaged;
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogSlice;
-import io.chronik.log.LogView;
-import io.chronik.log.OffsetOutOfRange;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.epoch.EpochEnd;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;

@@ -132,7 +132,7 @@ public final class NodeMetrics {
         return new MeteredTransport(transport, raftChannel);
     }
 
-    /// A round of the disk syncer: see [io.chronik.log.DiskSyncer.Listener]. Any thread.
+    /// A round of the disk syncer: see [io.chronik.log.sync.DiskSyncer.Listener]. Any thread.
     public void onSyncRound(int clients, long bytes, long durationNs) {
         storage.onRound(clients, bytes, durationNs);
     }

@@ -1,9 +1,9 @@
 package io.chronik.server.partitions;
 
-import io.chronik.log.StoredPartition;
 import io.chronik.base.Lane;
-import io.chronik.log.LogFailure;
 import io.chronik.log.LogStore;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.StoredPartition;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;

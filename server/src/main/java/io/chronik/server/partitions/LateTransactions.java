@@ -1,7 +1,7 @@
 package io.chronik.server.partitions;
 
-import io.chronik.log.ActiveProducer;
-import io.chronik.log.StableEnd;
+import io.chronik.log.producer.ActiveProducer;
+import io.chronik.log.producer.StableEnd;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;

@@ -1,11 +1,11 @@
 package io.chronik.server.partitions;
 
-import io.chronik.log.StoredPartition;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
-import io.chronik.log.LogFailure;
 import io.chronik.log.LogStore;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.file.StoredPartition;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;

@@ -1,9 +1,9 @@
 package io.chronik.server.partitions;
 
 import io.chronik.base.MemoryPool;
-import io.chronik.log.Compaction;
-import io.chronik.log.LogFailure;
 import io.chronik.log.LogStore;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.disk.LogFailure;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import java.util.Collection;

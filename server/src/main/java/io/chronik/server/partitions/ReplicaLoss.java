@@ -1,7 +1,7 @@
 package io.chronik.server.partitions;
 
-import io.chronik.log.LogSettings.Durability;
-import io.chronik.log.LogView;
+import io.chronik.log.config.LogSettings.Durability;
+import io.chronik.log.read.LogView;
 import io.chronik.metadata.PartitionImage;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.chronik.server.partitions;
 
-import io.chronik.log.LogSettings;
+import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 
 /// What applies to a topic after all overrides and defaults.

@@ -1,7 +1,7 @@
 package io.chronik.server.peer;
 
 import io.chronik.base.Lane;
-import io.chronik.log.SystemError;
+import io.chronik.log.disk.SystemError;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.net.transport.Dialer;
 import io.chronik.server.net.transport.OutboundConnection;

@@ -1,10 +1,10 @@
 package io.chronik.server.replica;
 
-import io.chronik.log.LogDamaged;
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogSlice;
-import io.chronik.log.LogView;
-import io.chronik.log.OffsetOutOfRange;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.net.response.SliceRecords;

@@ -1,6 +1,6 @@
 package io.chronik.server.wiring;
 
-import io.chronik.log.StableEnd;
+import io.chronik.log.producer.StableEnd;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;

@@ -1,10 +1,10 @@
 package io.chronik.server.wiring;
 
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.FileDisk;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
-import io.chronik.log.LogStoreOptions;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.DiskSyncer;
 import io.chronik.replication.WallClock;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.HostPort;

@@ -1,6 +1,6 @@
 package io.chronik.server.wiring;
 
-import io.chronik.log.LogSettings;
+import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.TopicSettings;

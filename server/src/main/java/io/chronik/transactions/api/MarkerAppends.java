@@ -1,7 +1,7 @@
 package io.chronik.transactions.api;
 
 import io.chronik.groups.coordinator.Groups;
-import io.chronik.log.EndMarker;
+import io.chronik.log.batch.EndMarker;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.api.records.PartitionLookup;

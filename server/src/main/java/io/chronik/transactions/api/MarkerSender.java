@@ -1,14 +1,14 @@
 package io.chronik.transactions.api;
 
 import io.chronik.base.Lane;
-import io.chronik.log.EndMarker;
+import io.chronik.log.batch.EndMarker;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.MarkerWriter;
 import io.chronik.transactions.coordinator.Transaction;
-import io.chronik.transactions.coordinator.TransactionMeter;
 import io.chronik.transactions.coordinator.TransactionMeter.Count;
+import io.chronik.transactions.coordinator.TransactionMeter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TransactionResult;
-import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
+import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.chronik.transactions.api;
 
-import io.chronik.log.EndMarker;
+import io.chronik.log.batch.EndMarker;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.chronik.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.LogSettings;
+import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.loader.NodeConfigLoader;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.coordinators.ElectionListener;
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.FileDisk;
 import io.chronik.log.FileLogStore;
-import io.chronik.log.LogSettings;
 import io.chronik.log.LogStore;
-import io.chronik.log.LogStoreOptions;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.DiskSyncer;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.Partition;

@@ -2,7 +2,7 @@ package io.chronik.server.partitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.StableEnd;
+import io.chronik.log.producer.StableEnd;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;

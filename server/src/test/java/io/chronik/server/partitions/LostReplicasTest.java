@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.FileDisk;
 import io.chronik.log.FileLogStore;
-import io.chronik.log.LogSettings;
-import io.chronik.log.LogStoreOptions;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.DiskSyncer;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;

@@ -2,7 +2,7 @@ package io.chronik.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.LogSettings;
+import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;

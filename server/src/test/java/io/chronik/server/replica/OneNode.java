@@ -2,12 +2,12 @@ package io.chronik.server.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.FileDisk;
 import io.chronik.log.FileLogStore;
-import io.chronik.log.LogSettings;
-import io.chronik.log.LogStoreOptions;
 import io.chronik.log.ManualSyncer;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.DiskSyncer;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Assignment;

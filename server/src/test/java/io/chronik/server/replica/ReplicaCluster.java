@@ -2,13 +2,13 @@ package io.chronik.server.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.log.DiskSyncer;
-import io.chronik.log.FileDisk;
 import io.chronik.log.FileLogStore;
-import io.chronik.log.LogSettings;
-import io.chronik.log.LogSlice;
-import io.chronik.log.LogStoreOptions;
-import io.chronik.log.LogView;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.log.sync.DiskSyncer;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;

@@ -3,7 +3,7 @@ package io.chronik.server.replica;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.EndMarker;
+import io.chronik.log.batch.EndMarker;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;

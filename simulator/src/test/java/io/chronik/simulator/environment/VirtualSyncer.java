@@ -1,8 +1,8 @@
 package io.chronik.simulator.environment;
 
-import io.chronik.log.DiskSyncer;
 import io.chronik.log.SimulatedLogs;
-import io.chronik.log.SyncTask;
+import io.chronik.log.sync.DiskSyncer;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

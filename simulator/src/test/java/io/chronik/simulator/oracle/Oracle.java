@@ -1,8 +1,8 @@
 package io.chronik.simulator.oracle;
 
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogSlice;
-import io.chronik.log.LogView;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.CommandCodec;

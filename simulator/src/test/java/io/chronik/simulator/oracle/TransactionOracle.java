@@ -1,7 +1,7 @@
 package io.chronik.simulator.oracle;
 
-import io.chronik.log.AbortedTransaction;
-import io.chronik.log.LogView;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;

@@ -1,7 +1,7 @@
 package io.chronik.server.api.records;
 
 import io.chronik.base.Lane;
-import io.chronik.log.LogSettings;
+import io.chronik.log.config.LogSettings;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;

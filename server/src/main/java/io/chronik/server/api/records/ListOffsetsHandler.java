@@ -1,9 +1,9 @@
 package io.chronik.server.api.records;
 
-import io.chronik.log.LogDamaged;
-import io.chronik.log.LogFailure;
-import io.chronik.log.LogView;
-import io.chronik.log.LogView.TimestampAndOffset;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView;
+import io.chronik.log.read.LogView.TimestampAndOffset;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;

@@ -1,7 +1,6 @@
 package io.chronik.server.api.records;
 
-import io.chronik.log.EpochEnd;
-import io.chronik.log.LogView;
+import io.chronik.log.epoch.EpochEnd;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ApiHandler;

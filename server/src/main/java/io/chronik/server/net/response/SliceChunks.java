@@ -1,6 +1,6 @@
 package io.chronik.server.net.response;
 
-import io.chronik.log.LogSlice;
+import io.chronik.log.read.LogSlice;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;

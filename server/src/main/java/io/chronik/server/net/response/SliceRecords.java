@@ -1,6 +1,6 @@
 package io.chronik.server.net.response;
 
-import io.chronik.log.LogSlice;
+import io.chronik.log.read.LogSlice;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
 

@@ -1,6 +1,6 @@
 package io.chronik.server.net.response;
 
-import io.chronik.log.LogSlice;
+import io.chronik.log.read.LogSlice;
 import io.netty.channel.DefaultFileRegion;
 import java.nio.channels.FileChannel;
 

@@ -1,6 +1,6 @@
 package io.chronik.server.net.transport;
 
-import io.chronik.log.SystemError;
+import io.chronik.log.disk.SystemError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 

@@ -2,7 +2,7 @@ package io.chronik.server.quorum.directory;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.log.FileDisk;
+import io.chronik.log.disk.FileDisk;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.address.AddressHistory;

@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.directory;
 
-import io.chronik.log.Disk;
 import io.chronik.log.LogThreads;
+import io.chronik.log.disk.Disk;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.raft.ChronikRaftLog;
 import org.apache.kafka.raft.RaftLog;

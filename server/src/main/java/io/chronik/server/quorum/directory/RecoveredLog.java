@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.directory;
 
-import io.chronik.log.FileDisk;
+import io.chronik.log.disk.FileDisk;
 import io.chronik.metadata.Command;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;

@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.host;
 
 import io.chronik.base.Lane;
-import io.chronik.log.FileDisk;
+import io.chronik.log.disk.FileDisk;
 import io.chronik.metadata.Command;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.AppliedImage;

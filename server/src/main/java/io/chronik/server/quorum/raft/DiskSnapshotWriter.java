@@ -1,6 +1,6 @@
 package io.chronik.server.quorum.raft;
 
-import io.chronik.log.Disk;
+import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

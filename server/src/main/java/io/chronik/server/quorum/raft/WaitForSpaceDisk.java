@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.raft;
 
-import io.chronik.log.Disk;
-import io.chronik.log.SystemError;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.SystemError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

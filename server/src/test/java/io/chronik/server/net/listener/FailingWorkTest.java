@@ -3,7 +3,7 @@ package io.chronik.server.net.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Lane;
-import io.chronik.log.LogSettings;
+import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;

@@ -2,7 +2,7 @@ package io.chronik.server.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.LogSlice;
+import io.chronik.log.read.LogSlice;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.net.ClientRequest;

@@ -4,7 +4,7 @@ import static org.apache.kafka.common.internals.Topic.CLUSTER_METADATA_TOPIC_PAR
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.chronik.log.FileDisk;
+import io.chronik.log.disk.FileDisk;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.host.RaftCluster.Member;
 import java.io.IOException;

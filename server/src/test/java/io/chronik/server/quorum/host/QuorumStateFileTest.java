@@ -3,9 +3,9 @@ package io.chronik.server.quorum.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.log.FileDisk;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedDisk.Operation;
+import io.chronik.log.disk.FileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

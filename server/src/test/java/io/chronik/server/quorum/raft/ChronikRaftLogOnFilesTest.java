@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.raft;
 
-import io.chronik.log.FileDisk;
 import io.chronik.log.LogThreads;
+import io.chronik.log.disk.FileDisk;
 import java.nio.file.Path;
 import org.apache.kafka.raft.RaftLog;
 import org.junit.jupiter.api.io.TempDir;

@@ -3,10 +3,10 @@ package io.chronik.server.quorum.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.log.LogDamaged;
 import io.chronik.log.OneThread;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedDisk.Operation;
+import io.chronik.log.segment.LogDamaged;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

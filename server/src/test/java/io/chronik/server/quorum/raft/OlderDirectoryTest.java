@@ -2,8 +2,8 @@ package io.chronik.server.quorum.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.FileDisk;
 import io.chronik.log.LogThreads;
+import io.chronik.log.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

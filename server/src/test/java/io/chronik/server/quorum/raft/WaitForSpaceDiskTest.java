@@ -3,9 +3,9 @@ package io.chronik.server.quorum.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.log.Disk;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedDisk.Operation;
+import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

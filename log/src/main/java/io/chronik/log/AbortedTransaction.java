@@ -1,4 +1,0 @@
-package io.chronik.log;
-
-/// Readers of committed records leave out what the producer wrote from `firstOffset` on, up to its next marker.
-public record AbortedTransaction(long producerId, long firstOffset) {}

@@ -1,0 +1,71 @@
+package io.chronik.log.batch;
+
+import io.chronik.log.batch.RecordCursor.Caps;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
+import java.util.BitSet;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.CompressionType;
+import org.apache.kafka.common.utils.internals.ByteUtils;
+
+/// Writes a batch again with some of its records, at their offsets, in the same codec. The records go from stream to
+/// stream as the bytes that they are, so that none is in memory as a whole, and none can be one that can't be written.
+public final class BatchRewrite {
+    /// Records that a producer has compressed better than this does may take more room than before, but not any.
+    private static final int MIN_LIMIT_BYTES = 64 << 20;
+
+    private BatchRewrite() {}
+
+    /// The records that are in `kept`, by index; their timestamps stay what they are, told from `baseTimestamp` on. The
+    /// checksum is not set.
+    public static ByteBuffer keeping(BitSet kept, ByteBuffer batch, long baseTimestamp) throws IOException {
+        int size = batch.limit();
+        BoundedOutput output =
+                new BoundedOutput(size, (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_LIMIT_BYTES, 4L * size)));
+        output.write(batch.slice(0, BatchHeader.SIZE));
+        CompressionType type = CompressionType.forId(BatchHeader.compressionId(batch, 0));
+        try (RecordBytes records = RecordBytes.of(batch, 0, Caps.NONE);
+                DataOutputStream target = new DataOutputStream(
+                        Compression.of(type).build().wrapForOutput(output, BatchHeader.CURRENT_MAGIC))) {
+            long shift = BatchHeader.baseTimestamp(batch, 0) - baseTimestamp;
+            int count = BatchHeader.recordCount(batch, 0);
+            for (int i = 0; i < count; i++) {
+                int length = records.varint();
+                if (kept.get(i)) copy(records, length, shift, target);
+                else records.skip(length);
+            }
+        }
+        if (output.isOver())
+            throw new IOException("a batch of " + size + " bytes takes too much room without some records");
+        ByteBuffer written = output.buffer().flip();
+        BatchHeader.describe(written, 0, written.limit(), type.id);
+        BatchHeader.setRecordCount(written, 0, kept.cardinality());
+        return written;
+    }
+
+    private static void copy(RecordBytes records, int length, long shift, DataOutputStream target) throws IOException {
+        long start = records.position();
+        byte attributes = records.next();
+        long timestampDelta = records.varlong() + shift;
+        int rest = (int) (length - (records.position() - start));
+        ByteUtils.writeVarint(1 + ByteUtils.sizeOfVarlong(timestampDelta) + rest, target);
+        target.writeByte(attributes);
+        ByteUtils.writeVarlong(timestampDelta, target);
+        WritableByteChannel channel = Channels.newChannel(target);
+        records.copy(rest, channel::write);
+    }
+
+    /// A header alone: it still tells offsets and sequences.
+    public static ByteBuffer emptied(ByteBuffer batch) {
+        ByteBuffer header = ByteBuffer.allocate(BatchHeader.SIZE)
+                .put(batch.slice(0, BatchHeader.SIZE))
+                .flip();
+        BatchHeader.describe(header, 0, BatchHeader.SIZE, CompressionType.NONE.id);
+        BatchHeader.setRecordCount(header, 0, 0);
+        BatchHeader.stamp(header, 0, BatchHeader.isLogAppendTime(batch, 0), BatchHeader.maxTimestamp(batch, 0));
+        return header;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.batch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.checkpoint;
+
+import org.jspecify.annotations.NullMarked;

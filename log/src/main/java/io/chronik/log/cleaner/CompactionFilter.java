@@ -1,0 +1,120 @@
+package io.chronik.log.cleaner;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.BatchRewrite;
+import io.chronik.log.batch.RecordCursor;
+import io.chronik.log.batch.RecordCursor.Caps;
+import io.chronik.log.segment.Segment;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.BitSet;
+import java.util.Map;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/// What is left of a batch: the newest record of each key, but of an aborted transaction nothing; a tombstone until
+/// its delete horizon, which is set when it is first compacted (KIP-534). The same holds for the marker of a
+/// transaction of which nothing is left; until then it stays. The last batch of a producer, and of a segment, stays
+/// even when it is empty, so that sequences and offsets go on from there.
+final class CompactionFilter {
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    private final KeyOffsets newest;
+    private final Map<Long, Long> lastOffsetOfProducer;
+    private final long nowMs;
+    private final long deleteRetentionMs;
+    private final TransactionSweep transactions;
+    private long segmentLastOffset = -1;
+
+    CompactionFilter(
+            KeyOffsets newest,
+            TransactionSweep transactions,
+            Map<Long, Long> lastOffsetOfProducer,
+            long nowMs,
+            long deleteRetentionMs) {
+        this.newest = newest;
+        this.transactions = transactions;
+        this.lastOffsetOfProducer = lastOffsetOfProducer;
+        this.nowMs = nowMs;
+        this.deleteRetentionMs = deleteRetentionMs;
+    }
+
+    /// Batches of `source` follow.
+    void enter(Segment source) {
+        transactions.enter(source);
+    }
+
+    /// The batch that ends here is the last one of the segment that is being written.
+    void keepBatchEndingAt(long lastOffset) {
+        segmentLastOffset = lastOffset;
+    }
+
+    /// Which records of a batch stay, and what is needed to write them.
+    private record Kept(BitSet records, boolean tombstones, long maxTimestamp) {}
+
+    /// `batch` from its position to its limit is one batch. It is returned as it is when all of it stays, and an
+    /// empty buffer when nothing does.
+    ByteBuffer apply(ByteBuffer batch) throws IOException {
+        int count = BatchHeader.recordCount(batch, 0);
+        if (BatchHeader.isControl(batch, 0) && count > 0) return marker(batch);
+        if (transactions.isAborted(batch)) return withoutRecords(batch);
+        Kept kept = kept(batch, count);
+        if (kept.records.isEmpty()) return withoutRecords(batch);
+        boolean setsHorizon = kept.tombstones && !BatchHeader.hasDeleteHorizon(batch, 0);
+        return kept.records.cardinality() == count && !setsHorizon ? batch : rewritten(batch, kept, setsHorizon);
+    }
+
+    private ByteBuffer rewritten(ByteBuffer batch, Kept kept, boolean setsHorizon) throws IOException {
+        long baseTimestamp = setsHorizon ? nowMs + deleteRetentionMs : BatchHeader.baseTimestamp(batch, 0);
+        ByteBuffer rewritten = BatchRewrite.keeping(kept.records, batch, baseTimestamp);
+        if (setsHorizon) BatchHeader.setDeleteHorizon(rewritten, 0, baseTimestamp);
+        BatchHeader.stamp(rewritten, 0, BatchHeader.isLogAppendTime(batch, 0), kept.maxTimestamp);
+        return rewritten;
+    }
+
+    private ByteBuffer marker(ByteBuffer batch) throws IOException {
+        if (!transactions.endsNothing(batch)) return batch;
+        if (BatchHeader.hasDeleteHorizon(batch, 0)) return isOver(batch) ? withoutRecords(batch) : batch;
+        BitSet all = new BitSet();
+        all.set(0, BatchHeader.recordCount(batch, 0));
+        return rewritten(batch, new Kept(all, false, BatchHeader.maxTimestamp(batch, 0)), true);
+    }
+
+    /// Whether the delete horizon of `batch` has come.
+    private boolean isOver(ByteBuffer batch) {
+        return nowMs >= BatchHeader.baseTimestamp(batch, 0);
+    }
+
+    private ByteBuffer withoutRecords(ByteBuffer batch) {
+        return staysEmpty(batch) ? BatchRewrite.emptied(batch) : NOTHING;
+    }
+
+    private Kept kept(ByteBuffer batch, int count) {
+        BitSet records = new BitSet(count);
+        boolean tombstones = false;
+        boolean logAppendTime = BatchHeader.isLogAppendTime(batch, 0);
+        long maxTimestamp = logAppendTime ? BatchHeader.maxTimestamp(batch, 0) : RecordBatch.NO_TIMESTAMP;
+        try (RecordCursor cursor = RecordCursor.over(batch, 0, Caps.NONE)) {
+            for (int i = 0; i < count; i++) {
+                cursor.next(newest::add);
+                if (!stays(cursor, batch)) continue;
+                records.set(i);
+                tombstones |= !cursor.hasValue();
+                if (!logAppendTime) maxTimestamp = Math.max(maxTimestamp, cursor.timestamp());
+            }
+        }
+        return new Kept(records, tombstones, maxTimestamp);
+    }
+
+    private boolean stays(RecordCursor record, ByteBuffer batch) {
+        if (!record.hasKey()) return false;
+        if (newest.newest() > BatchHeader.baseOffset(batch, 0) + record.offsetDelta()) return false;
+        return record.hasValue() || !BatchHeader.hasDeleteHorizon(batch, 0) || !isOver(batch);
+    }
+
+    private boolean staysEmpty(ByteBuffer batch) {
+        long lastOffset = BatchHeader.lastOffset(batch, 0);
+        boolean producersLast = BatchHeader.hasProducerId(batch, 0)
+                && lastOffsetOfProducer.getOrDefault(BatchHeader.producerId(batch, 0), -1L) == lastOffset;
+        return producersLast || lastOffset == segmentLastOffset;
+    }
+}

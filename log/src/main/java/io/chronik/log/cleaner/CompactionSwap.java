@@ -1,0 +1,123 @@
+package io.chronik.log.cleaner;
+
+import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.SmallFiles;
+import io.chronik.log.disk.CheckpointFile;
+import io.chronik.log.disk.CheckpointFile.Sync;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.epoch.EpochHistory;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.IndexFiles;
+import io.chronik.log.segment.LogFiles;
+import io.chronik.log.segment.Segment.Facts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Puts compacted segments in the place of their sources, whole or not at all: once this list is durable, the swap
+/// is decided, and whoever finds the list after a crash finishes it. Every step may be repeated.
+///
+/// `sourcesEndOffset` is where the sources end; below `cleanEndOffset` every key is known to be the newest.
+public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourcesEndOffset, long cleanEndOffset) {
+    public static final String FILE = "compaction-swap";
+    private static final String CLEANED_SUFFIX = ".log.cleaned";
+    private static final String REPLACED_SUFFIX = ".log.deleted";
+
+    public CompactionSwap {
+        sources = List.copyOf(sources);
+        outputs = List.copyOf(outputs);
+    }
+
+    /// Of what it puts in the place of the sources.
+    public long sizeBytes() {
+        return outputs.stream().mapToLong(Facts::sizeBytes).sum();
+    }
+
+    static Path cleaned(PartitionDirectory directory, long baseOffset) {
+        return directory.file(baseOffset, CLEANED_SUFFIX);
+    }
+
+    public static boolean isLeftOver(String name) {
+        return name.endsWith(IndexFiles.CLEANED_SUFFIX) || name.endsWith(REPLACED_SUFFIX);
+    }
+
+    /// From here on the swap will happen.
+    public void decide(Disk disk, PartitionDirectory directory) throws IOException {
+        List<String> lines = new ArrayList<>();
+        lines.add("version 1");
+        lines.add("ends " + sourcesEndOffset + " " + cleanEndOffset);
+        for (long source : sources) lines.add("source " + source);
+        for (Facts facts : outputs) lines.add(LogCheckpoint.line(facts));
+        directory.sync();
+        new CheckpointFile(disk, directory.file(FILE)).write(lines, Sync.BEFORE_RENAME);
+        directory.sync();
+    }
+
+    public static Optional<CompactionSwap> decided(Disk disk, PartitionDirectory directory) throws IOException {
+        Optional<List<String>> lines = new CheckpointFile(disk, directory.file(FILE)).read();
+        if (lines.isEmpty()) return Optional.empty();
+        String[] ends = lines.get().get(1).split(" ", -1);
+        List<Long> sources = new ArrayList<>();
+        List<Facts> outputs = new ArrayList<>();
+        for (String line : lines.get().subList(2, lines.get().size())) {
+            String[] words = line.split(" ", -1);
+            if (words[0].equals("source")) sources.add(Long.parseLong(words[1]));
+            else outputs.add(LogCheckpoint.facts(words));
+        }
+        return Optional.of(new CompactionSwap(sources, outputs, Long.parseLong(ends[1]), Long.parseLong(ends[2])));
+    }
+
+    /// Moves the sources out of the way and the outputs into their place. Returns the files to delete.
+    public List<Path> apply(Disk disk, PartitionDirectory directory) throws IOException {
+        List<Path> replaced = new ArrayList<>();
+        for (long base : sources) {
+            Path log = directory.file(base, PartitionDirectory.LOG_SUFFIX);
+            Path cleaned = cleaned(directory, base);
+            boolean hasOutput = outputs.stream().anyMatch(facts -> facts.baseOffset() == base);
+            if (!hasOutput || disk.exists(cleaned)) {
+                Path old = directory.file(base, REPLACED_SUFFIX);
+                if (disk.exists(log)) disk.rename(log, old);
+                replaced.add(old);
+                disk.delete(directory.file(base, PartitionDirectory.INDEX_SUFFIX));
+                disk.delete(directory.file(base, PartitionDirectory.TIME_INDEX_SUFFIX));
+                disk.delete(directory.file(base, PartitionDirectory.ABORTED_INDEX_SUFFIX));
+                if (hasOutput) disk.rename(cleaned, log);
+            }
+        }
+        for (Facts facts : outputs) new IndexFiles(disk, directory).takeCleaned(facts.baseOffset());
+        directory.sync();
+        return replaced;
+    }
+
+    /// After [#apply]: writes what recovery should believe from now on, and then forgets the swap. `before` is the
+    /// checkpoint that was there; `epochs` are those up to the end of the sources, which are rebuilt when they are
+    /// empty.
+    public void finish(LogFiles files, Optional<LogCheckpoint> before, Optional<EpochHistory> epochs)
+            throws IOException {
+        SmallFiles smallFiles = SmallFiles.of(files);
+        smallFiles.writeCleanEnd(cleanEndOffset);
+        if (epochs.isPresent()) smallFiles.writeEpochs(epochs.get(), Sync.BEFORE_RENAME);
+        else files.disk().delete(files.directory().file(SmallFiles.LEADER_EPOCHS));
+        checkpointAfter(before).write(files.disk(), files.directory(), Sync.BEFORE_RENAME);
+        files.directory().sync();
+        files.disk().delete(files.directory().file(FILE));
+    }
+
+    /// The outputs are durable, whatever the old checkpoint knew of the sources.
+    private LogCheckpoint checkpointAfter(Optional<LogCheckpoint> before) {
+        List<Facts> segments = new ArrayList<>(outputs);
+        long recoveryPoint = sourcesEndOffset;
+        List<DamagedRange> damage = List.of();
+        if (before.isPresent()) {
+            recoveryPoint = Math.max(recoveryPoint, before.get().recoveryPoint());
+            damage = before.get().damage();
+            for (Facts facts : before.get().segments()) {
+                if (facts.baseOffset() >= sourcesEndOffset) segments.add(facts);
+            }
+        }
+        return new LogCheckpoint(recoveryPoint, true, segments, damage);
+    }
+}

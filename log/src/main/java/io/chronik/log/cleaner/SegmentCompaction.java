@@ -1,0 +1,240 @@
+package io.chronik.log.cleaner;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.RecordCursor;
+import io.chronik.log.batch.RecordCursor.Caps;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.read.LogView;
+import io.chronik.log.segment.BatchScanner;
+import io.chronik.log.segment.LogDamaged;
+import io.chronik.log.segment.LogFiles;
+import io.chronik.log.segment.Segment;
+import io.chronik.log.segment.Segment.Facts;
+import io.chronik.log.segment.SegmentIndex;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads the dirty part of some sealed segments for the newest offset of each key, then copies all of them, without
+/// what is superseded, into fewer and smaller ones (`<base>.log.cleaned`, synced). Bounded memory: with more keys
+/// than fit, it covers less of the log and the next pass goes on from there.
+public final class SegmentCompaction implements Compaction {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
+    private static final int MAX_KEYS = 1 << 20;
+    private static final int WRITE_BYTES = 1 << 20;
+
+    private final LogFiles files;
+    private final List<Segment> sources;
+    private final LogSettings settings;
+    private final long firstDirtyOffset;
+    private final KeyOffsets newest;
+    private final TransactionSweep transactions;
+    private final CompactionFilter filter;
+    private final List<Facts> outputs = new ArrayList<>();
+    private long cleanEndOffset;
+
+    /// Written by the thread that runs it, read by the lane afterwards.
+    private volatile boolean finished;
+
+    /// `sources` are the first segments of `log`. `lastOffsetOfProducer`: batches that end there stay, also when
+    /// they are empty.
+    public SegmentCompaction(
+            LogFiles files,
+            LogView log,
+            List<Segment> sources,
+            CompactionRule rule,
+            Map<Long, Long> lastOffsetOfProducer) {
+        this.files = files;
+        this.sources = List.copyOf(sources);
+        this.settings = rule.settings();
+        this.firstDirtyOffset = rule.firstDirtyOffset();
+        this.newest = new KeyOffsets(MAX_KEYS);
+        this.transactions = new TransactionSweep(log);
+        this.filter = new CompactionFilter(
+                newest,
+                new TransactionSweep(log),
+                lastOffsetOfProducer,
+                rule.nowMs(),
+                rule.settings().compaction().deleteRetentionMs());
+        this.cleanEndOffset = sources.getLast().nextOffset();
+    }
+
+    public List<Segment> sources() {
+        return sources;
+    }
+
+    /// What to put in their place; empty when it failed or has not run.
+    public Optional<CompactionSwap> result() {
+        if (!finished) return Optional.empty();
+        List<Long> bases = sources.stream().map(Segment::baseOffset).toList();
+        return Optional.of(new CompactionSwap(bases, outputs, sources.getLast().nextOffset(), cleanEndOffset));
+    }
+
+    @Override
+    public void run() {
+        try {
+            collectKeys();
+            copy();
+            finished = true;
+        } catch (IOException | RuntimeException e) {
+            LOG.atWarn()
+                    .addKeyValue("directory", files.directory().path())
+                    .setCause(e)
+                    .log("compaction failed");
+        }
+    }
+
+    /// Deletes what it wrote, which nobody wants any more.
+    public void discard() {
+        try {
+            for (Segment source : sources)
+                files.disk().delete(CompactionSwap.cleaned(files.directory(), source.baseOffset()));
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("directory", files.directory().path())
+                    .setCause(e)
+                    .log("compacted files not deleted");
+        }
+    }
+
+    private interface BatchVisitor {
+        /// False ends the walk.
+        boolean visit(ByteBuffer batch) throws IOException;
+    }
+
+    private void collectKeys() throws IOException {
+        for (Segment source : sources) {
+            if (source.nextOffset() <= firstDirtyOffset) continue;
+            transactions.enter(source);
+            if (!walk(source, this::collect)) return;
+        }
+    }
+
+    private boolean collect(ByteBuffer batch) {
+        if (BatchHeader.isControl(batch, 0)) {
+            transactions.endsNothing(batch);
+            return true;
+        }
+        if (transactions.isAborted(batch) || BatchHeader.lastOffset(batch, 0) < firstDirtyOffset) return true;
+        int count = BatchHeader.recordCount(batch, 0);
+        if (newest.count() > 0 && !newest.hasRoomFor(count)) {
+            cleanEndOffset = BatchHeader.baseOffset(batch, 0);
+            return false;
+        }
+        try (RecordCursor cursor = RecordCursor.over(batch, 0, Caps.NONE)) {
+            for (int i = 0; i < count; i++) {
+                cursor.next(newest::add);
+                if (cursor.hasKey()) newest.put(BatchHeader.baseOffset(batch, 0) + cursor.offsetDelta());
+            }
+        }
+        return true;
+    }
+
+    private boolean walk(Segment source, BatchVisitor visitor) throws IOException {
+        Disk.DiskFile file = source.file().acquire();
+        try {
+            BatchScanner scanner = new BatchScanner(file, source.sizeBytes());
+            for (int position = 0; position < source.sizeBytes(); ) {
+                if (!scanner.batchAt(position)) {
+                    throw new LogDamaged("no batch at position " + position + " of " + file.path());
+                }
+                int size = scanner.sizeAt(position);
+                ByteBuffer bytes = scanner.buffer().slice(scanner.at(position), size);
+                position += size;
+                if (!visitor.visit(bytes)) return false;
+            }
+            return true;
+        } finally {
+            source.file().release();
+        }
+    }
+
+    /// Small neighbours share a successor.
+    private void copy() throws IOException {
+        int first = 0;
+        while (first < sources.size()) {
+            int end = first + 1;
+            long size = sources.get(first).sizeBytes();
+            while (end < sources.size() && fits(first, end, size))
+                size += sources.get(end++).sizeBytes();
+            copy(sources.subList(first, end));
+            first = end;
+        }
+    }
+
+    private boolean fits(int first, int next, long size) {
+        return size + sources.get(next).sizeBytes() <= settings.segment().bytes()
+                && sources.get(next).nextOffset() - sources.get(first).baseOffset() <= Integer.MAX_VALUE;
+    }
+
+    private void copy(List<Segment> group) throws IOException {
+        filter.keepBatchEndingAt(group.getLast().nextOffset() - 1);
+        try (Output output = new Output(group)) {
+            for (Segment source : group) {
+                filter.enter(source);
+                walk(source, batch -> {
+                    output.add(filter.apply(batch));
+                    return true;
+                });
+            }
+            outputs.add(output.finish());
+        }
+    }
+
+    /// One successor while it is written.
+    private final class Output implements AutoCloseable {
+        private final Disk.DiskFile file;
+        private final Segment segment;
+        private final SegmentIndex index;
+        private ByteBuffer pending = ByteBuffer.allocate(WRITE_BYTES);
+        private int written;
+
+        Output(List<Segment> group) throws IOException {
+            Segment first = group.getFirst();
+            this.file = files.disk().open(CompactionSwap.cleaned(files.directory(), first.baseOffset()), true);
+            file.truncate(0);
+            this.index = new SegmentIndex(first.baseOffset());
+            this.segment = new Segment(first.baseOffset(), first.file(), first.bornMs());
+            segment.open(index);
+            for (Segment source : group) segment.onUntimed(source.untimedMs());
+        }
+
+        void add(ByteBuffer batches) throws IOException {
+            if (batches.remaining() > pending.remaining()) flush();
+            if (batches.remaining() > pending.remaining()) pending = ByteBuffer.allocate(batches.remaining());
+            for (int at = 0; at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
+                segment.onAppended(
+                        batches, at, segment.sizeBytes(), settings.segment().indexIntervalBytes());
+            }
+            pending.put(batches);
+        }
+
+        private void flush() throws IOException {
+            pending.flip();
+            int count = pending.remaining();
+            file.write(pending, written);
+            written += count;
+            pending.clear();
+        }
+
+        Facts finish() throws IOException {
+            flush();
+            file.sync();
+            segment.seal();
+            Facts facts = segment.facts();
+            files.indexes().files().writeCleaned(segment.baseOffset(), index, facts.index());
+            return facts;
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.cleaner;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,98 @@
+package io.chronik.log.config;
+
+import org.apache.kafka.common.record.TimestampType;
+
+/// The topic settings that a log obeys, under their Kafka names and in those units: `segment.bytes` is
+/// `segment().bytes()`. -1 means no limit where Kafka says so.
+public record LogSettings(
+        SegmentSettings segment,
+        RetentionSettings retention,
+        CompactionSettings compaction,
+        MessageSettings message,
+        CompressionSettings compression,
+        Durability durability) {
+
+    /// `segment.*`, and `index.interval.bytes`: when a segment is complete, and how much of it is in its index.
+    public record SegmentSettings(int bytes, int indexBytes, int indexIntervalBytes, long ms, long jitterMs) {}
+
+    /// `retention.*`, which count when `cleanup.policy` has `delete`.
+    public record RetentionSettings(boolean enabled, long ms, long bytes) {}
+
+    /// `min.compaction.lag.ms` and so on, which count when `cleanup.policy` has `compact`. `deleteRetentionMs` is the
+    /// time of tombstones.
+    public record CompactionSettings(
+            boolean enabled, long minLagMs, long maxLagMs, double minDirtyRatio, long deleteRetentionMs) {}
+
+    /// `message.*` and `max.message.bytes`: what a client may send.
+    public record MessageSettings(
+            int maxBytes,
+            int maxDecompressedBytes,
+            TimestampType timestampType,
+            long timestampBeforeMaxMs,
+            long timestampAfterMaxMs) {
+        public boolean stampsAppendTime() {
+            return timestampType == TimestampType.LOG_APPEND_TIME;
+        }
+
+        public MessageSettings withMaxBytes(int changed) {
+            return new MessageSettings(
+                    changed, maxDecompressedBytes, timestampType, timestampBeforeMaxMs, timestampAfterMaxMs);
+        }
+    }
+
+    /// `compression.*`
+    public record CompressionSettings(String type, int gzipLevel, int lz4Level, int zstdLevel) {}
+
+    /// `chronik.durability`: when the log counts an append as durable.
+    public enum Durability {
+        FSYNC,
+        PAGE_CACHE
+    }
+
+    private static final long HOUR_MS = 60L * 60 * 1000;
+    private static final long WEEK_MS = 7 * 24 * HOUR_MS;
+
+    /// Kafka 4.4's defaults.
+    public static LogSettings defaults() {
+        return new LogSettings(
+                new SegmentSettings(1 << 30, 10 << 20, 4096, WEEK_MS, 0),
+                new RetentionSettings(true, WEEK_MS, -1),
+                new CompactionSettings(false, 0, Long.MAX_VALUE, 0.5, 24 * HOUR_MS),
+                new MessageSettings(1_048_588, 2_147_483_639, TimestampType.CREATE_TIME, Long.MAX_VALUE, HOUR_MS),
+                new CompressionSettings("producer", -1, 9, 3),
+                Durability.FSYNC);
+    }
+
+    /// Of a log whose owner alone decides what goes: nothing is deleted or rolled by time, nor deleted by size.
+    public static LogSettings keepingAll(int segmentBytes) {
+        LogSettings d = defaults();
+        return d.withSegment(new SegmentSettings(
+                        segmentBytes, d.segment.indexBytes, d.segment.indexIntervalBytes, Long.MAX_VALUE, 0))
+                .withRetention(new RetentionSettings(true, -1, -1))
+                .withMessage(d.message.withMaxBytes(Integer.MAX_VALUE));
+    }
+
+    public LogSettings withSegment(SegmentSettings changed) {
+        return new LogSettings(changed, retention, compaction, message, compression, durability);
+    }
+
+    public LogSettings withRetention(RetentionSettings changed) {
+        return new LogSettings(segment, changed, compaction, message, compression, durability);
+    }
+
+    public LogSettings withCompaction(CompactionSettings changed) {
+        return new LogSettings(segment, retention, changed, message, compression, durability);
+    }
+
+    public LogSettings withMessage(MessageSettings changed) {
+        return new LogSettings(segment, retention, compaction, changed, compression, durability);
+    }
+
+    public LogSettings withCompression(CompressionSettings changed) {
+        return new LogSettings(segment, retention, compaction, message, changed, durability);
+    }
+
+    public LogSettings withDurability(Durability changed) {
+        return new LogSettings(segment, retention, compaction, message, compression, changed);
+    }
+}

@@ -1,0 +1,13 @@
+package io.chronik.log.disk;
+
+import java.util.concurrent.Executor;
+
+/// Runs file work that no lane may wait for, one task at a time, in the order of submission.
+public interface BackgroundExecutor extends Executor, AutoCloseable {
+    /// Runs `task` once after the delay, unless the executor is closed first.
+    void after(long delayMs, Runnable task);
+
+    /// Waits for the submitted tasks and drops the delayed ones.
+    @Override
+    void close();
+}

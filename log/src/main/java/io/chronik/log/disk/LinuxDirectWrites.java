@@ -1,0 +1,129 @@
+package io.chronik.log.disk;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
+
+import io.chronik.log.disk.LinuxCalls.Numbered;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/// `O_DIRECT` and the kernel's asynchronous I/O (`io_submit(2)`): the device gets all writes with one call.
+final class LinuxDirectWrites implements DirectWrites {
+    /// These write into the blocks that were reserved, and keep the page cache in step with direct writes.
+    private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
+
+    private static final int AT_ONCE = 64;
+    private static final short IOCB_CMD_PWRITEV = 8;
+
+    // struct iocb; its first field comes back in the first of its io_event.
+    private static final long IOCB_BYTES = 64;
+    private static final long OPCODE_AT = 16;
+    private static final long DESCRIPTOR_AT = 20;
+    private static final long PIECES_AT = 24;
+    private static final long PIECE_COUNT_AT = 32;
+    private static final long POSITION_AT = 40;
+    // struct io_event
+    private static final long EVENT_BYTES = 32;
+    private static final long RESULT_AT = 16;
+
+    private final LinuxCalls calls;
+    private final Path directory;
+    private final long context;
+
+    private LinuxDirectWrites(LinuxCalls calls, Path directory) throws IOException {
+        this.calls = calls;
+        this.directory = directory;
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment made = arena.allocate(JAVA_LONG);
+            var _ = calls.call(Numbered.IO_SETUP, directory, AT_ONCE, made.address(), 0, 0);
+            this.context = made.get(JAVA_LONG, 0);
+        }
+    }
+
+    /// Throws where there are none, and says why.
+    static DirectWrites of(Path directory) throws IOException {
+        LinuxCalls calls = LinuxCalls.here().orElseThrow(() -> new IOException("the process can not call Linux"));
+        String fileSystem = MountTable.fileSystemOf(directory);
+        if (!FILE_SYSTEMS.contains(fileSystem)) throw new IOException("not made for " + fileSystem);
+        return new LinuxDirectWrites(calls, directory);
+    }
+
+    @Override
+    public ByteBuffer allocate(int bytes) throws IOException {
+        return HugePages.allocate(calls, bytes, directory);
+    }
+
+    @Override
+    public int open(Path path) throws IOException {
+        return calls.openDirect(path);
+    }
+
+    @Override
+    public void reserve(int descriptor, long from, long to) throws IOException {
+        var _ = calls.call(Numbered.FALLOCATE, directory, descriptor, 0, from, to - from);
+    }
+
+    @Override
+    public void write(List<Write> writes) throws IOException {
+        for (int done = 0; done < writes.size(); ) {
+            int count = Math.min(AT_ONCE, writes.size() - done);
+            try (Arena arena = Arena.ofConfined()) {
+                MemorySegment requests = arena.allocate(JAVA_LONG, count);
+                for (int i = 0; i < count; i++) requests.setAtIndex(JAVA_LONG, i, request(writes.get(done + i), arena));
+                int taken = calls.call(Numbered.IO_SUBMIT, directory, context, count, requests.address(), 0);
+                await(taken, arena);
+                done += taken;
+            }
+        }
+    }
+
+    /// Its address.
+    private static long request(Write write, Arena arena) {
+        MemorySegment pieces = arena.allocate(JAVA_LONG, 2L * write.pieces().size());
+        long bytes = 0;
+        long field = 0;
+        for (ByteBuffer piece : write.pieces()) {
+            pieces.setAtIndex(JAVA_LONG, field++, MemorySegment.ofBuffer(piece).address());
+            pieces.setAtIndex(JAVA_LONG, field++, piece.remaining());
+            bytes += piece.remaining();
+        }
+        MemorySegment request = arena.allocate(IOCB_BYTES, Long.BYTES);
+        request.set(JAVA_LONG, 0, bytes);
+        request.set(JAVA_SHORT, OPCODE_AT, IOCB_CMD_PWRITEV);
+        request.set(JAVA_INT, DESCRIPTOR_AT, write.descriptor());
+        request.set(JAVA_LONG, PIECES_AT, pieces.address());
+        request.set(JAVA_LONG, PIECE_COUNT_AT, write.pieces().size());
+        request.set(JAVA_LONG, POSITION_AT, write.position());
+        return request.address();
+    }
+
+    private void await(int count, Arena arena) throws IOException {
+        MemorySegment events = arena.allocate(count * EVENT_BYTES, Long.BYTES);
+        for (int left = count; left > 0; ) {
+            long next = events.address() + (count - left) * EVENT_BYTES;
+            left -= calls.call(Numbered.IO_GETEVENTS, directory, context, left, left, next);
+        }
+        for (int i = 0; i < count; i++) {
+            long wanted = events.get(JAVA_LONG, i * EVENT_BYTES);
+            long result = events.get(JAVA_LONG, i * EVENT_BYTES + RESULT_AT);
+            if (result < 0) throw new IOException(calls.errorText((int) -result));
+            if (result != wanted) throw new IOException("only " + result + " of " + wanted + " bytes were written");
+        }
+    }
+
+    @Override
+    public void close(int descriptor) throws IOException {
+        calls.close(descriptor, directory);
+    }
+
+    @Override
+    public void close() throws IOException {
+        var _ = calls.call(Numbered.IO_DESTROY, directory, context, 0, 0, 0);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.disk;
+
+import org.jspecify.annotations.NullMarked;

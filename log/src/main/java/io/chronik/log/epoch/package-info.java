@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.epoch;
+
+import org.jspecify.annotations.NullMarked;

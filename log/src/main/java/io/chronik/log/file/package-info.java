@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package io.chronik.log.producer;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.CheckpointFile;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.producer.ProducerEntry.Batch;
+import io.chronik.log.producer.ProducerEntry.Open;
+import io.chronik.log.producer.ProducerEntry.Transactions;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The producer states as they were at `offset`, in a file that recovery starts from.
+///
+///     crc int32 | version int16 | offset int64 | count int32
+///     | (producerId int64 | epoch int16 | updatedMs int64 | batchCount int8
+///       | (firstSequence int32 | lastSequence int32 | baseOffset int64 | lastOffset int64 | timestamp int64)*
+///       | coordinatorEpoch int32 | endedAt int64 | openFromOffset int64 | openSinceMs int64)*
+///
+/// The last line is missing in version 1, of a time without transactions; -1 stands for none.
+public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
+    public static final String FILE = "producers.snapshot";
+    private static final short VERSION = 2;
+    private static final short WITHOUT_TRANSACTIONS = 1;
+    private static final int HEAD_BYTES = Integer.BYTES + Short.BYTES + Long.BYTES + Integer.BYTES;
+    private static final int ENTRY_BYTES = 5 * Long.BYTES + Short.BYTES + Byte.BYTES + Integer.BYTES;
+    private static final int BATCH_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
+
+    public ProducerSnapshot {
+        entries = List.copyOf(entries);
+    }
+
+    public void write(Disk disk, PartitionDirectory directory, CheckpointFile.Sync sync) throws IOException {
+        int batchCount =
+                entries.stream().mapToInt(entry -> entry.batches().size()).sum();
+        ByteBuffer bytes = ByteBuffer.allocate(HEAD_BYTES + entries.size() * ENTRY_BYTES + batchCount * BATCH_BYTES);
+        bytes.putInt(0).putShort(VERSION).putLong(offset).putInt(entries.size());
+        for (ProducerEntry entry : entries) write(entry, bytes);
+        bytes.flip();
+        bytes.putInt(0, BatchHeader.checksum(bytes, Integer.BYTES, bytes.limit()));
+        CheckpointFile.replace(disk, directory.file(FILE), bytes, sync);
+    }
+
+    private static void write(ProducerEntry entry, ByteBuffer bytes) {
+        bytes.putLong(entry.producerId()).putShort(entry.epoch()).putLong(entry.updatedMs());
+        bytes.put((byte) entry.batches().size());
+        for (Batch batch : entry.batches()) {
+            bytes.putInt(batch.firstSequence()).putInt(batch.lastSequence());
+            bytes.putLong(batch.baseOffset()).putLong(batch.lastOffset()).putLong(batch.timestampMs());
+        }
+        Open open = entry.open();
+        bytes.putInt(entry.transactions().coordinatorEpoch())
+                .putLong(entry.transactions().endedAt());
+        bytes.putLong(open == null ? -1 : open.firstOffset()).putLong(open == null ? -1 : open.sinceMs());
+    }
+
+    /// Empty when it is missing or not as it was written.
+    public static Optional<ProducerSnapshot> read(Disk disk, PartitionDirectory directory) throws IOException {
+        Optional<ByteBuffer> read = CheckpointFile.readAll(disk, directory.file(FILE));
+        if (read.isEmpty() || read.get().limit() < HEAD_BYTES) return Optional.empty();
+        ByteBuffer bytes = read.get();
+        if (bytes.getInt() != BatchHeader.checksum(bytes, Integer.BYTES, bytes.limit())) return Optional.empty();
+        short version = bytes.getShort();
+        if (version != VERSION && version != WITHOUT_TRANSACTIONS) return Optional.empty();
+        try {
+            long offset = bytes.getLong();
+            int count = bytes.getInt();
+            List<ProducerEntry> entries = new ArrayList<>();
+            for (int i = 0; i < count; i++) entries.add(readEntry(bytes, version));
+            return Optional.of(new ProducerSnapshot(offset, entries));
+        } catch (BufferUnderflowException cut) {
+            return Optional.empty();
+        }
+    }
+
+    private static ProducerEntry readEntry(ByteBuffer bytes, short version) {
+        long producerId = bytes.getLong();
+        short epoch = bytes.getShort();
+        long updatedMs = bytes.getLong();
+        int batchCount = bytes.get();
+        List<Batch> batches = new ArrayList<>();
+        for (int i = 0; i < batchCount; i++) {
+            batches.add(new Batch(bytes.getInt(), bytes.getInt(), bytes.getLong(), bytes.getLong(), bytes.getLong()));
+        }
+        return new ProducerEntry(
+                producerId,
+                epoch,
+                updatedMs,
+                batches,
+                version == WITHOUT_TRANSACTIONS ? Transactions.NONE : readTransactions(bytes));
+    }
+
+    private static Transactions readTransactions(ByteBuffer bytes) {
+        int coordinatorEpoch = bytes.getInt();
+        long endedAt = bytes.getLong();
+        Open open = new Open(bytes.getLong(), bytes.getLong());
+        return new Transactions(coordinatorEpoch, endedAt, open.firstOffset() < 0 ? null : open);
+    }
+}

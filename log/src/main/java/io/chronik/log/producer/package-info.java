@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.producer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.read;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.recovery;
+
+import org.jspecify.annotations.NullMarked;

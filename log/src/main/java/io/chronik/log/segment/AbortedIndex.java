@@ -1,0 +1,93 @@
+package io.chronik.log.segment;
+
+import io.chronik.log.batch.EndMarker;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/// The transactions that were aborted by a marker in one segment, in the order of their markers. Grown by the segment's
+/// owner, read by any thread. A segment ends before it has more than [#MAX_COUNT]. On disk, as Kafka has it:
+///
+///     version int16 | producerId int64 | firstOffset int64 | lastOffset int64 | lastStableOffset int64
+public final class AbortedIndex {
+    static final int ENTRY_BYTES = Short.BYTES + 4 * Long.BYTES;
+    static final int MAX_COUNT = 1 << 16;
+    private static final short VERSION = 0;
+    private static final int LONGS = 4;
+    private static final int FIRST_CAPACITY = 8 * LONGS;
+
+    /// Four for each transaction, as on disk. Written before `count` covers them.
+    private volatile long[] entries;
+
+    private volatile int count;
+
+    AbortedIndex() {
+        this(new long[0], 0);
+    }
+
+    private AbortedIndex(long[] entries, int count) {
+        this.entries = entries;
+        this.count = count;
+    }
+
+    int count() {
+        return count;
+    }
+
+    int sizeBytes() {
+        return count * ENTRY_BYTES;
+    }
+
+    /// A marker that ended nothing is left out: it says nothing about records.
+    void append(EndMarker.Written marker) {
+        EndMarker.Began began = marker.began();
+        if (began == null) return;
+        int size = count;
+        int at = size * LONGS;
+        if (at == entries.length) entries = Arrays.copyOf(entries, Math.max(FIRST_CAPACITY, at * 2));
+        entries[at] = marker.marker().producerId();
+        entries[at + 1] = began.firstOffset();
+        entries[at + 2] = marker.offset();
+        entries[at + 3] = began.stableOffset();
+        count = size + 1;
+    }
+
+    /// Adds those to `found` that reach into [fromOffset, toOffset). False when none behind this segment can.
+    public boolean collect(long fromOffset, long toOffset, List<AbortedTransaction> found) {
+        int size = count;
+        long[] snapshot = entries;
+        for (int at = firstEndingAt(fromOffset, snapshot, size) * LONGS; at < size * LONGS; at += LONGS) {
+            if (snapshot[at + 1] < toOffset) found.add(new AbortedTransaction(snapshot[at], snapshot[at + 1]));
+            if (snapshot[at + 3] >= toOffset) return false;
+        }
+        return true;
+    }
+
+    private static int firstEndingAt(long offset, long[] entries, int size) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (entries[middle * LONGS + 2] < offset) low = middle + 1;
+            else high = middle;
+        }
+        return low;
+    }
+
+    void writeTo(ByteBuffer target, int entryCount) {
+        for (int at = 0; at < entryCount * LONGS; at += LONGS) {
+            target.putShort(VERSION);
+            for (int i = 0; i < LONGS; i++) target.putLong(entries[at + i]);
+        }
+    }
+
+    /// Reads `entryCount` entries.
+    static AbortedIndex read(ByteBuffer source, int entryCount) {
+        long[] entries = new long[entryCount * LONGS];
+        for (int at = 0; at < entries.length; at += LONGS) {
+            source.getShort();
+            for (int i = 0; i < LONGS; i++) entries[at + i] = source.getLong();
+        }
+        return new AbortedIndex(entries, entryCount);
+    }
+}

@@ -1,0 +1,97 @@
+package io.chronik.log.segment;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.file.PartitionDirectory;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// Reads and writes `.index`, `.timeindex` and `.txnindex` files. They are never synced: a seal in the checkpoint
+/// tells whether a file is what was written, and a wrong one is rebuilt from the segment.
+public record IndexFiles(Disk disk, PartitionDirectory directory) {
+    public static final String CLEANED_SUFFIX = ".cleaned";
+    private static final String CLEANED_INDEX_SUFFIX = PartitionDirectory.INDEX_SUFFIX + CLEANED_SUFFIX;
+    private static final String CLEANED_TIME_INDEX_SUFFIX = PartitionDirectory.TIME_INDEX_SUFFIX + CLEANED_SUFFIX;
+    private static final String CLEANED_ABORTED_INDEX_SUFFIX = PartitionDirectory.ABORTED_INDEX_SUFFIX + CLEANED_SUFFIX;
+
+    public void write(long baseOffset, SegmentIndex index, SegmentIndex.Seal seal) throws IOException {
+        write(path(baseOffset, PartitionDirectory.INDEX_SUFFIX), index.offsetBytes(seal.offsetEntries()));
+        write(path(baseOffset, PartitionDirectory.TIME_INDEX_SUFFIX), index.timeBytes(seal.timeEntries()));
+        write(path(baseOffset, PartitionDirectory.ABORTED_INDEX_SUFFIX), index.abortedBytes(seal.abortedEntries()));
+    }
+
+    public void delete(long baseOffset) throws IOException {
+        disk.delete(path(baseOffset, PartitionDirectory.INDEX_SUFFIX));
+        disk.delete(path(baseOffset, PartitionDirectory.TIME_INDEX_SUFFIX));
+        disk.delete(path(baseOffset, PartitionDirectory.ABORTED_INDEX_SUFFIX));
+    }
+
+    /// Beside the files of the segment that is going to be replaced.
+    public void writeCleaned(long baseOffset, SegmentIndex index, SegmentIndex.Seal seal) throws IOException {
+        write(path(baseOffset, CLEANED_INDEX_SUFFIX), index.offsetBytes(seal.offsetEntries()));
+        write(path(baseOffset, CLEANED_TIME_INDEX_SUFFIX), index.timeBytes(seal.timeEntries()));
+        write(path(baseOffset, CLEANED_ABORTED_INDEX_SUFFIX), index.abortedBytes(seal.abortedEntries()));
+    }
+
+    /// Takes what [#writeCleaned] wrote, when it is there.
+    public void takeCleaned(long baseOffset) throws IOException {
+        take(path(baseOffset, CLEANED_INDEX_SUFFIX), path(baseOffset, PartitionDirectory.INDEX_SUFFIX));
+        take(path(baseOffset, CLEANED_TIME_INDEX_SUFFIX), path(baseOffset, PartitionDirectory.TIME_INDEX_SUFFIX));
+        take(path(baseOffset, CLEANED_ABORTED_INDEX_SUFFIX), path(baseOffset, PartitionDirectory.ABORTED_INDEX_SUFFIX));
+    }
+
+    private void take(Path cleaned, Path target) throws IOException {
+        if (disk.exists(cleaned)) disk.rename(cleaned, target);
+    }
+
+    /// An empty index needs no file, and none that is there is read.
+    private void write(Path path, ByteBuffer content) throws IOException {
+        if (!content.hasRemaining()) return;
+        try (DiskFile file = disk.open(path, true)) {
+            int size = content.remaining();
+            file.write(content, 0);
+            if (file.size() > size) file.truncate(size);
+        }
+    }
+
+    /// What was written when `seal` was made; empty when the files are missing or hold something else.
+    Optional<SegmentIndex> read(long baseOffset, SegmentIndex.Seal seal) throws IOException {
+        Optional<ByteBuffer> offsets = read(
+                path(baseOffset, PartitionDirectory.INDEX_SUFFIX),
+                seal.offsetEntries() * OffsetIndex.ENTRY_BYTES,
+                seal.offsetCrc());
+        Optional<ByteBuffer> times = read(
+                path(baseOffset, PartitionDirectory.TIME_INDEX_SUFFIX),
+                seal.timeEntries() * TimeIndex.ENTRY_BYTES,
+                seal.timeCrc());
+        Optional<ByteBuffer> aborted = read(
+                path(baseOffset, PartitionDirectory.ABORTED_INDEX_SUFFIX),
+                seal.abortedEntries() * AbortedIndex.ENTRY_BYTES,
+                seal.abortedCrc());
+        if (offsets.isEmpty() || times.isEmpty() || aborted.isEmpty()) return Optional.empty();
+        return Optional.of(new SegmentIndex(
+                OffsetIndex.read(baseOffset, offsets.get(), seal.offsetEntries()),
+                TimeIndex.read(baseOffset, times.get(), seal.timeEntries()),
+                AbortedIndex.read(aborted.get(), seal.abortedEntries())));
+    }
+
+    private Optional<ByteBuffer> read(Path path, int sizeBytes, int crc) throws IOException {
+        if (sizeBytes == 0) return Optional.of(ByteBuffer.allocate(0));
+        try (DiskFile file = disk.open(path, false)) {
+            ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
+            if (file.size() < sizeBytes || file.read(bytes, 0) < sizeBytes) return Optional.empty();
+            bytes.flip();
+            return BatchHeader.checksum(bytes, 0, sizeBytes) == crc ? Optional.of(bytes) : Optional.empty();
+        } catch (NoSuchFileException missing) {
+            return Optional.empty();
+        }
+    }
+
+    private Path path(long baseOffset, String suffix) {
+        return directory.file(baseOffset, suffix);
+    }
+}

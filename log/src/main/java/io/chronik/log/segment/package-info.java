@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.segment;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.log.sync;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,51 @@
+package io.chronik.log.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.log.SimulatedDisk;
+import io.chronik.log.SimulatedDisk.Operation;
+import io.chronik.log.disk.Disk.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class DirectFileTest {
+    private static final Path PATH = Path.of("/journal");
+
+    private final SimulatedDisk refusing = new SimulatedDisk();
+    private final SimulatedDisk disk = new SimulatedDisk();
+
+    private DirectFile open() throws IOException {
+        refusing.faults((operation, path) -> {
+            if (operation == Operation.WRITE) throw new IOException("Invalid argument");
+        });
+        return new DirectFile(refusing.open(PATH, true), () -> disk.open(PATH, true));
+    }
+
+    @Test
+    void writesThroughTheCacheWhereDirectWritesAreRefused() throws IOException {
+        // Given
+        try (DiskFile file = open()) {
+            // When
+            file.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), 0);
+            file.write(ByteBuffer.wrap(new byte[] {4}), 3);
+            file.sync();
+
+            // Then
+            assertThat(disk.content(PATH)).containsExactly(1, 2, 3, 4);
+        }
+    }
+
+    @Test
+    void tellsOfAWriteThatTheCacheRefusesToo() throws IOException {
+        try (DiskFile file = open()) {
+            disk.faults((operation, path) -> {
+                if (operation == Operation.WRITE) throw new IOException("Input/output error");
+            });
+
+            assertThatThrownBy(() -> file.write(ByteBuffer.allocate(3), 0)).hasMessage("Input/output error");
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.chronik.log.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+import io.chronik.log.Batches;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.TestLogs;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.DirectWrites.Write;
+import io.chronik.log.file.TailLimits;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import io.chronik.log.sync.SyncTask;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// With the real kernel and file system.
+@EnabledOnOs(OS.LINUX)
+class LinuxDirectWritesTest {
+    private static final int BLOCK = 4096;
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void onAFileSystemThatHasThem() throws IOException {
+        assumeThat(MountTable.fileSystemOf(directory)).isIn("ext4", "xfs");
+    }
+
+    @Test
+    void writesPiecesIntoMoreFilesThanOneCallTakes() throws IOException {
+        try (DirectWrites writes = new FileDisk().directWrites(directory)) {
+            // Given
+            int files = 70;
+            byte[] content = new byte[files * BLOCK];
+            new Random(1).nextBytes(content);
+            ByteBuffer memory = writes.allocate(content.length).put(0, content);
+            List<Write> all = new ArrayList<>();
+            for (int i = 0; i < files; i++) {
+                int file = writes.open(Files.createFile(directory.resolve("file-" + i)));
+                writes.reserve(file, 0, 4 * BLOCK);
+                all.add(new Write(file, BLOCK, List.of(memory.slice(i * BLOCK, BLOCK), memory.slice(0, BLOCK))));
+            }
+
+            // When
+            writes.write(all);
+
+            // Then
+            for (int i = 0; i < files; i++) {
+                writes.close(all.get(i).descriptor());
+                byte[] expected = new byte[4 * BLOCK];
+                System.arraycopy(content, i * BLOCK, expected, BLOCK, BLOCK);
+                System.arraycopy(content, 0, expected, 2 * BLOCK, BLOCK);
+                assertThat(Files.readAllBytes(directory.resolve("file-" + i))).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void tellsOfOneWriteOfSeveralThatFails() throws IOException {
+        try (DirectWrites writes = new FileDisk().directWrites(directory)) {
+            int file = writes.open(Files.createFile(directory.resolve("file")));
+            writes.reserve(file, 0, 4 * BLOCK);
+            List<ByteBuffer> block = List.of(writes.allocate(BLOCK));
+            List<Write> oneNotAligned = List.of(new Write(file, 0, block), new Write(file, BLOCK + 1, block));
+
+            assertThatThrownBy(() -> writes.write(oneNotAligned)).isInstanceOf(IOException.class);
+            writes.close(file);
+        }
+    }
+
+    @Test
+    void readersOfTheFileSeeWhatWasAppendedWhileTailsComeAndGo() throws Exception {
+        // Given: readers do not keep a log from its next tail.
+        TestLogs logs =
+                new TestLogs(new FileDisk(), directory).with(new TailLimits(BLOCK, 2 * BLOCK, 64, 1 << 16, 1, 0, 0));
+        PartitionLog log = logs.open(LogSettings.defaults());
+        int rounds = Integer.getInteger("chronik.log.rounds", 400);
+        int withZeros = 0;
+
+        try (ExecutorService others = Executors.newFixedThreadPool(3)) {
+            for (int round = 0; round < rounds; round++) {
+                // When: a sync, appends, and now and then a reader and a sweep, all at once.
+                append(log);
+                SyncTask task = log.syncTask();
+                LogView view = log.view();
+                List<Future<?>> running = new ArrayList<>();
+                running.add(others.submit(() -> sync(task)));
+                if (round % 7 == 6) running.add(others.submit(() -> checkFile(view, view.endOffset() - 13)));
+                if (round % 3 == 2) running.add(others.submit(logs::runTailWork));
+                append(log);
+                for (Future<?> each : running) each.get();
+                log.onSynced(task);
+                if (Files.size(logs.segment(0)) > log.view().sizeBytes()) withZeros++;
+            }
+        }
+        log.close();
+        logs.tails().close();
+
+        // Then
+        assertThat(withZeros).isGreaterThan(rounds / 4);
+        assertThat(Files.size(logs.segment(0))).isEqualTo(log.view().sizeBytes());
+        new FileDisk().dropCached(logs.segment(0), 0, Long.MAX_VALUE);
+        assertThat(checkFile(logs.open(LogSettings.defaults()).view(), 0)).isEqualTo(2 * rounds);
+    }
+
+    private static SyncTask sync(SyncTask task) throws IOException {
+        task.sync();
+        return task;
+    }
+
+    private static void append(PartitionLog log) {
+        log.appendAsLeader(Batches.of(1, valueAt(log.view().endOffset())), 1, Origin.CLIENT, 1);
+    }
+
+    private static String valueAt(long offset) {
+        return (offset + ",").repeat((int) (1 + offset * 617 % 2000));
+    }
+
+    /// As sendfile reads it. Returns how many records there are.
+    private static int checkFile(LogView view, long offset) throws IOException {
+        try (LogSlice slice = view.read(offset, view.endOffset(), 1 << 30, true)) {
+            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
+            slice.channel().orElseThrow().read(bytes, slice.filePosition());
+            List<String> expected = new ArrayList<>();
+            for (long at = offset; at < view.endOffset(); at++) expected.add(at + "=" + valueAt(at));
+            assertThat(Batches.values(bytes.flip())).isEqualTo(expected);
+            return expected.size();
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.chronik.log.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.log.Batches;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.SimulatedDisk;
+import io.chronik.log.SimulatedDisk.Operation;
+import io.chronik.log.TestLogs;
+import io.chronik.log.TestSettings;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.Durability;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.FailedSync;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.sync.SyncTask;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.apache.kafka.common.TopicIdPartition;
+import org.junit.jupiter.api.Test;
+
+/// Which logs are written past the page cache, and what becomes of them. Crashes are in [CrashSimulation].
+class DirectTailsTest {
+    private static final LogSettings SETTINGS = TestSettings.segmentBytes(1 << 20);
+    private static final TailLimits LIMITS = new TailLimits(512, 1024, 80, 8192, 1000, 100_000, 30_000);
+
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final TestLogs logs = new TestLogs(disk, Path.of("/data"))
+            .with(LIMITS)
+            .with(LogStoreOptions.defaults().withJournalHalfBytes(64 << 10));
+    private final PartitionLog log = logs.open(SETTINGS);
+    private long nowMs = 10_000;
+
+    @Test
+    void aBusyLogThatNobodyReadsIsWrittenDirectly() throws IOException {
+        assertThat(writesDirectlyWhenBusy()).isTrue();
+    }
+
+    @Test
+    void aRoundKnowsWhichWayALogTakes() throws IOException {
+        append(log, 10);
+        assertThat(log.syncTask().isDirect()).isFalse();
+
+        appendAndSync(log, LIMITS.busyBytes());
+        append(log, 10);
+
+        assertThat(log.syncTask().isDirect()).isTrue();
+    }
+
+    @Test
+    void aSlowLogStaysInThePageCache() throws IOException {
+        for (int i = 0; i < 10; i++) {
+            nowMs += 600;
+            appendAndSync(log, 300);
+        }
+
+        assertThat(writesDirectly()).isFalse();
+    }
+
+    @Test
+    void aLogThatIsReadStaysInThePageCacheUntilItsReadersAreLongGone() throws IOException {
+        appendAndSync(log, 1000);
+
+        assertThat(TestLogs.readAll(log.view(), 0)).hasSize(1);
+
+        assertThat(writesDirectlyWhenBusy()).isFalse();
+        assertThat(writesDirectlyWhenBusy()).isFalse();
+        nowMs += LIMITS.unreadMs();
+        assertThat(writesDirectlyWhenBusy()).isTrue();
+    }
+
+    @Test
+    void smallSegmentsStayInThePageCache() throws IOException {
+        log.configure(TestSettings.segmentBytes(LIMITS.minSegmentBytes() - 1));
+
+        assertThat(writesDirectlyWhenBusy()).isFalse();
+    }
+
+    @Test
+    void aDiskThatIsNearlyFullGivesNothingAhead() throws IOException {
+        disk.capacity(500 << 20);
+
+        assertThat(writesDirectlyWhenBusy()).isFalse();
+        assertThat(disk.size(logs.segment(0))).isEqualTo(log.view().sizeBytes());
+    }
+
+    @Test
+    void whatIsAcknowledgedFromThePageCacheOutlivesTheProcess() throws IOException {
+        appendAndSync(log, 1000);
+
+        log.configure(SETTINGS.withDurability(Durability.PAGE_CACHE));
+        appendAndSync(log, 1000);
+        append(log, 10);
+        disk.kill();
+
+        assertThat(logs.open(SETTINGS).view().endOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void theFileOfALogThatHasBecomeQuietEndsWithItsLastBatch() throws IOException {
+        // Given
+        appendAndSync(log, 1000);
+        appendAndSync(log, 1000);
+        logs.runTailWork();
+        assertThat(disk.size(logs.segment(0))).isEqualTo(LIMITS.aheadBytes());
+
+        // When
+        logs.runTailWork();
+
+        // Then
+        assertThat(disk.durable(logs.segment(0))).hasSize((int) log.view().sizeBytes());
+    }
+
+    @Test
+    void memoryIsUsedAgainAndAgain() throws IOException {
+        assertThat(logs.journal().isReady()).isTrue();
+        appendAndSync(log, 1000);
+
+        for (int i = 0; i < 30; i++) appendAndSync(log, 4000);
+        for (int i = 0; i < 30; i++) appendAndJournal(log, 4000);
+
+        assertThat(writesDirectly()).isTrue();
+    }
+
+    @Test
+    void whatIsMoreThanTheMemoryGoesThroughThePageCache() throws IOException {
+        appendAndSync(log, 1000);
+        append(log, 10);
+
+        appendAndSync(log, LIMITS.chunks() * LIMITS.chunkBytes());
+
+        assertThat(writesDirectly()).isFalse();
+        disk.powerCut(new Random(1));
+        assertThat(TestLogs.readAll(logs.open(SETTINGS).view(), 0)).hasSize(4);
+    }
+
+    @Test
+    void theJournalLetsGoOfManyLogsOnlyWhenTheirFilesHaveAll() throws IOException {
+        // Given: so many that the whole file system is synced.
+        assertThat(logs.journal().isReady()).isTrue();
+        List<PartitionLog> many = new ArrayList<>();
+        for (int i = 0; i < LIMITS.maxTails(); i++) {
+            many.add(logs.open(new TopicIdPartition(TestLogs.ID.topicId(), 10 + i, "orders"), SETTINGS));
+            appendAndSync(many.getLast(), 1000);
+            append(many.getLast(), 10);
+        }
+        List<SyncTask> round = many.stream().map(PartitionLog::syncTask).toList();
+        assertThat(logs.journal().sync(round)).isEmpty();
+
+        // When
+        logs.journal().close();
+        disk.powerCut(new Random(1));
+
+        // Then
+        logs.begin();
+        for (PartitionLog each : many) {
+            assertThat(logs.open(each.id(), SETTINGS).view().endOffset()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aDiskThatRefusesDirectWritesGetsOrdinaryOnes() throws IOException {
+        appendAndSync(log, 1000);
+        fail(Set.of(Operation.WRITE_DIRECTLY));
+
+        appendAndSync(log, 1000);
+
+        assertThat(logs.syncFailures).isEmpty();
+        assertThat(writesDirectlyWhenBusy()).isFalse();
+        assertThat(TestLogs.readAll(log.view(), 0)).hasSize(4);
+    }
+
+    @Test
+    void whatWasAppendedAndCanNotBeWrittenIsAFailedSync() throws IOException {
+        appendAndSync(log, 1000);
+        append(log, 1000);
+        fail(Set.of(Operation.WRITE_DIRECTLY, Operation.WRITE));
+
+        assertThatThrownBy(() -> TestLogs.sync(log)).isInstanceOf(FailedSync.class);
+
+        assertThat(logs.syncFailures).isNotEmpty();
+        assertThat(log.view().durableEndOffset()).isEqualTo(1);
+        assertThatThrownBy(() -> append(log, 10)).isInstanceOf(LogFailure.class);
+    }
+
+    private void fail(Set<Operation> failing) {
+        disk.faults((operation, _) -> {
+            if (failing.contains(operation)) throw new IOException("Input/output error");
+        });
+    }
+
+    private boolean writesDirectlyWhenBusy() throws IOException {
+        appendAndSync(log, LIMITS.busyBytes());
+        logs.runTailWork();
+        return writesDirectly();
+    }
+
+    private boolean writesDirectly() throws IOException {
+        List<Operation> seen = new ArrayList<>();
+        disk.faults((operation, _) -> seen.add(operation));
+        appendAndSync(log, 10);
+        return seen.contains(Operation.WRITE_DIRECTLY);
+    }
+
+    private void appendAndJournal(PartitionLog to, int bytes) throws IOException {
+        append(to, bytes);
+        SyncTask task = to.syncTask();
+        assertThat(logs.journal().sync(List.of(task))).isEmpty();
+        to.onSynced(task);
+        logs.runTailWork();
+    }
+
+    private void appendAndSync(PartitionLog to, int bytes) throws IOException {
+        append(to, bytes);
+        TestLogs.sync(to);
+    }
+
+    private void append(PartitionLog to, int bytes) {
+        to.appendAsLeader(Batches.of(nowMs, "x".repeat(bytes)), 1, Origin.CLIENT, nowMs);
+    }
+}

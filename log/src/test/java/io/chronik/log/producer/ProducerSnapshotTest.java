@@ -1,0 +1,89 @@
+package io.chronik.log.producer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.log.SimulatedDisk;
+import io.chronik.log.TestLogs;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.disk.CheckpointFile;
+import io.chronik.log.disk.CheckpointFile.Sync;
+import io.chronik.log.disk.DirectorySync;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.producer.ProducerEntry.Batch;
+import io.chronik.log.producer.ProducerEntry.Open;
+import io.chronik.log.producer.ProducerEntry.Transactions;
+import io.chronik.log.segment.SegmentIndex;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProducerSnapshotTest {
+    private static final Batch BATCH = new Batch(5, 6, 70, 71, 8000);
+
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final PartitionDirectory directory = directory();
+
+    private PartitionDirectory directory() {
+        try {
+            Path partitions = Path.of("/data/partitions");
+            disk.createDirectories(partitions);
+            PartitionDirectory created = new PartitionDirectory(disk, new DirectorySync(disk, partitions), TestLogs.ID);
+            created.create();
+            return created;
+        } catch (IOException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Test
+    void comesBackAsItWas() throws IOException {
+        // Given
+        ProducerSnapshot written = new ProducerSnapshot(
+                72,
+                List.of(
+                        new ProducerEntry(9, (short) 1, 100, List.of(BATCH)),
+                        new ProducerEntry(10, (short) 2, 200, List.of(), new Transactions(3, 60, null)),
+                        new ProducerEntry(
+                                11, (short) 4, 300, List.of(BATCH), new Transactions(-1, -1, new Open(70, 250)))));
+
+        // When
+        written.write(disk, directory, Sync.LATER);
+
+        // Then
+        assertThat(ProducerSnapshot.read(disk, directory)).contains(written);
+    }
+
+    /// Of a log directory from before there were transactions: producer 9 in epoch 1, with one batch.
+    @Test
+    void oneWithoutTransactionsIsRead() throws IOException {
+        // Given
+        ByteBuffer bytes = ByteBuffer.wrap(HexFormat.of()
+                .parseHex("00000000" + "0001" + "0000000000000048" + "00000001" + "0000000000000009" + "0001"
+                        + "0000000000000064" + "01" + "00000005" + "00000006" + "0000000000000046"
+                        + "0000000000000047" + "0000000000001f40"));
+        bytes.putInt(0, BatchHeader.checksum(bytes, 4, bytes.limit()));
+
+        // When
+        CheckpointFile.replace(disk, directory.file(ProducerSnapshot.FILE), bytes, Sync.LATER);
+
+        // Then
+        assertThat(ProducerSnapshot.read(disk, directory))
+                .contains(new ProducerSnapshot(72, List.of(new ProducerEntry(9, (short) 1, 100, List.of(BATCH)))));
+    }
+
+    @Test
+    void aSegmentOfACheckpointWithoutTransactionsHasNoAbortedOnes() {
+        // Given
+        String line = "segment 10 2000 30 1 2 3 29 4 55 6 77 -1";
+
+        // When
+        SegmentIndex.Seal seal = LogCheckpoint.facts(line.split(" ", -1)).index();
+
+        // Then
+        assertThat(seal).isEqualTo(new SegmentIndex.Seal(4, 55, 6, 77, 0, 0));
+    }
+}
