@@ -97,6 +97,6 @@ public class LogBenchmark {
         }
 
         @Override
-        public void onRound(int clients, long bytes, long durationNs) {}
+        public void onGroupCommit(int clients, long bytes, long durationNs) {}
     }
 }

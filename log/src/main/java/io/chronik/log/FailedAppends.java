@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
 final class FailedAppends {
     private static final Logger LOG = LoggerFactory.getLogger(FailedAppends.class);
 
-    private final LogHome home;
+    private final LogContext home;
     private boolean leftBytes;
     private boolean refusing;
 
-    FailedAppends(LogHome home) {
+    FailedAppends(LogContext home) {
         this.home = home;
     }
 

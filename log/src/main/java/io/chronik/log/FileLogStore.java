@@ -9,7 +9,7 @@ import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.CheckpointFile.Sync;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
@@ -18,12 +18,12 @@ import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.TailLimits;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.segment.LogDamaged;
-import io.chronik.log.sync.AdaptiveSyncRound;
+import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.JournalReplay;
-import io.chronik.log.sync.JournaledSyncRound;
-import io.chronik.log.sync.ParallelSyncRound;
+import io.chronik.log.sync.JournaledSync;
+import io.chronik.log.sync.ParallelSync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ public final class FileLogStore implements LogStore {
                 failure,
                 listener::onSyncFailed);
         boolean foundDurable = startedClean || recoverFiles(journal);
-        DiskRoom room = DiskRoom.of(disk, dataDir);
+        DiskSpace room = DiskSpace.of(disk, dataDir);
         DirectTails tails = new DirectTails(
                 disk,
                 dataDir,
@@ -124,12 +124,12 @@ public final class FileLogStore implements LogStore {
                 failure,
                 listener::onSyncFailed);
         this.syncer = threads.syncer(
-                new JournaledSyncRound(
+                new JournaledSync(
                         journal,
-                        new AdaptiveSyncRound(
+                        new AdaptiveSync(
                                 disk,
                                 dataDir,
-                                new ParallelSyncRound(
+                                new ParallelSync(
                                         options.syncThreads(),
                                         Thread.ofPlatform()
                                                 .name("log-sync-", 0)
@@ -298,7 +298,7 @@ public final class FileLogStore implements LogStore {
     }
 
     @Override
-    public boolean isThere(TopicIdPartition id) {
+    public boolean exists(TopicIdPartition id) {
         String name = PartitionDirectory.name(id.topicId(), id.partition());
         try {
             return disk.exists(services.partitions().directory().resolve(name));

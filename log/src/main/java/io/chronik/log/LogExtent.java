@@ -1,19 +1,19 @@
 package io.chronik.log;
 
 import io.chronik.log.batch.BatchHeader;
-import io.chronik.log.checkpoint.SmallFiles;
-import io.chronik.log.epoch.EpochHistory;
+import io.chronik.log.checkpoint.OffsetCheckpoints;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /// Where a log begins and ends, and where its leader epochs begin in it (KIP-101). On the owner's lane.
 final class LogExtent {
-    private final SmallFiles files;
+    private final OffsetCheckpoints files;
     private long startOffset;
     private long endOffset;
-    private EpochHistory epochs;
+    private LeaderEpochHistory epochs;
 
-    LogExtent(SmallFiles files, long startOffset, long endOffset, EpochHistory epochs) {
+    LogExtent(OffsetCheckpoints files, long startOffset, long endOffset, LeaderEpochHistory epochs) {
         this.files = files;
         this.startOffset = startOffset;
         this.endOffset = endOffset;
@@ -30,7 +30,7 @@ final class LogExtent {
         return endOffset;
     }
 
-    EpochHistory epochs() {
+    LeaderEpochHistory epochs() {
         return epochs;
     }
 
@@ -69,6 +69,6 @@ final class LogExtent {
     void restartAt(long offset) {
         startOffset = offset;
         endOffset = offset;
-        epochs = EpochHistory.EMPTY;
+        epochs = LeaderEpochHistory.EMPTY;
     }
 }

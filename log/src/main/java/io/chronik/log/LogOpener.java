@@ -3,8 +3,8 @@ package io.chronik.log;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerStates;
-import io.chronik.log.recovery.Recovery;
-import io.chronik.log.segment.Damage;
+import io.chronik.log.recovery.LogRecovery;
+import io.chronik.log.segment.DamagedRanges;
 import io.chronik.log.segment.IndexFiles;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.SegmentIndexes;
@@ -34,15 +34,15 @@ final class LogOpener {
             long nowMs,
             Consumer<PartitionLog> onClosed)
             throws IOException {
-        Damage damage = new Damage(directory.id());
+        DamagedRanges damage = new DamagedRanges(directory.id());
         IndexFiles indexFiles = new IndexFiles(services.disk(), directory);
         SegmentIndexes indexes = new SegmentIndexes(
                 services.indexes(), indexFiles, damage, settings.segment().indexIntervalBytes());
         LogFiles files = new LogFiles(services.disk(), directory, services.openFiles(), indexes, damage);
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
-        Recovery recovery = new Recovery(files, settings, producers, services.foundDurable(), nowMs);
-        Recovery.Recovered recovered =
+        LogRecovery recovery = new LogRecovery(files, settings, producers, services.foundDurable(), nowMs);
+        LogRecovery.Recovered recovered =
                 recovery.run(services.closedLogs().take(directory.topicId(), directory.partition()));
-        return new SegmentedLog(new LogHome(services, files), settings, recovered, onClosed);
+        return new SegmentedLog(new LogContext(services, files), settings, recovered, onClosed);
     }
 }

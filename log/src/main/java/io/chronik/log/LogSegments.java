@@ -6,8 +6,8 @@ import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.SegmentFile;
 import io.chronik.log.file.UnreadPages;
 import io.chronik.log.read.LogState;
-import io.chronik.log.segment.Damage;
-import io.chronik.log.segment.RollRule;
+import io.chronik.log.segment.DamagedRanges;
+import io.chronik.log.segment.RollPolicy;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
 import io.chronik.log.segment.SegmentIndexes;
@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 /// another. On the owner's lane; files are deleted in the background.
 final class LogSegments {
 
-    private final LogHome home;
+    private final LogContext home;
     private final SegmentIndexes indexes;
     private final FailedAppends failedAppends;
     private final UnsyncedFiles unsynced = new UnsyncedFiles();
-    private final LogCaching caching;
+    private final PageCachePolicy caching;
     private final Runnable onRolled;
 
     /// Ascending, immutable; replaced when one is added or removed.
@@ -44,11 +44,11 @@ final class LogSegments {
     private long layout;
 
     /// `onRolled` is told when the last segment of `found` or a later one is complete.
-    LogSegments(LogHome home, List<Segment> found, boolean rolled, Runnable onRolled) {
+    LogSegments(LogContext home, List<Segment> found, boolean rolled, Runnable onRolled) {
         this.home = home;
         this.indexes = home.indexes();
         this.failedAppends = new FailedAppends(home);
-        this.caching = new LogCaching(home);
+        this.caching = new PageCachePolicy(home);
         this.all = found;
         this.rolled = rolled;
         this.sealedBytes = sizeOfSealed();
@@ -125,7 +125,7 @@ final class LogSegments {
         Segment last = last();
         if (last == null || rolled) return add(endOffset, nowMs);
         if (!last.isOpen()) last.open(indexes.of(last));
-        if (!RollRule.rollsBefore(last, settings, batches, nowMs)) return last;
+        if (!RollPolicy.rollsBefore(last, settings, batches, nowMs)) return last;
         roll();
         return add(endOffset, nowMs);
     }
@@ -169,7 +169,7 @@ final class LogSegments {
     /// By the clock alone, without an append.
     void rollWhenOld(LogSettings settings, long nowMs) {
         Segment last = last();
-        if (last != null && !rolled && RollRule.rollsByAge(last, settings, nowMs)) roll();
+        if (last != null && !rolled && RollPolicy.rollsByAge(last, settings, nowMs)) roll();
     }
 
     /// Completes the last segment. The next one is created by the next append.
@@ -259,7 +259,7 @@ final class LogSegments {
         }
         List<Path> old = swap.apply(home.disk(), home.directory());
         List<Segment> next = new ArrayList<>();
-        for (Segment.Facts facts : swap.outputs())
+        for (Segment.Metadata facts : swap.outputs())
             next.add(Segment.of(facts, home.files().segmentFile(facts.baseOffset())));
         next.addAll(all.subList(sources.size(), all.size()));
         keep(next);
@@ -305,7 +305,7 @@ final class LogSegments {
 
     /// The same file, cut before the batch that holds `newEndOffset`; durable.
     private Segment shortened(Segment segment, long newEndOffset) throws IOException {
-        Damage damage = home.damage();
+        DamagedRanges damage = home.damage();
         int position;
         try (SegmentReader reader = new SegmentReader(segment, segment.sizeBytes(), damage.ranges())) {
             position = damage.cutPosition(segment.baseOffset(), newEndOffset, reader.find(newEndOffset, 0));

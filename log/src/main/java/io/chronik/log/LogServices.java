@@ -4,8 +4,8 @@ import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskRoom;
-import io.chronik.log.disk.FailedSync;
+import io.chronik.log.disk.DiskSpace;
+import io.chronik.log.disk.FsyncFailure;
 import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.segment.IndexCache;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// is told before files of a log are cut or replaced. `room` is asked before records are written.
 record LogServices(
         Disk disk,
-        DiskRoom room,
+        DiskSpace room,
         OpenFiles openFiles,
         IndexCache indexes,
         DirectorySync partitions,
@@ -36,7 +36,7 @@ record LogServices(
     /// A sync that failed outside of the syncer's rounds: nobody else would tell, since its caller sees a log that
     /// refuses, and tries again.
     void tellOfFailedSync(Exception cause) {
-        if (!(cause instanceof FailedSync)) return;
+        if (!(cause instanceof FsyncFailure)) return;
         failure.compareAndSet(null, cause);
         onSyncFailed.accept(cause);
     }

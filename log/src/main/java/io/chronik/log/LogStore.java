@@ -41,7 +41,7 @@ public interface LogStore extends AutoCloseable {
     void dropHighWatermark(TopicIdPartition id);
 
     /// Whether the partition has a directory.
-    boolean isThere(TopicIdPartition id);
+    boolean exists(TopicIdPartition id);
 
     /// Keeps the high watermark of a partition for the next start; [#writeHighWatermarks()] writes it.
     void noteHighWatermark(TopicIdPartition id, long highWatermark);

@@ -14,10 +14,10 @@ import java.util.Optional;
 /// What one log had written but not synced when the task was taken: `segments` hold it, `end` is where the log ended.
 /// The generation in there tells a truncation in between: the offsets may then hold other records.
 record LogSyncTask(
-        List<Segment> segments, LogHome home, DurableMark mark, DurableMark.Reached end, long endOffset, long bytes)
+        List<Segment> segments, LogContext home, DurableMark mark, DurableMark.Position end, long endOffset, long bytes)
         implements SyncTask {
     /// Of what `state` has from `syncedEndOffset` on.
-    static LogSyncTask of(LogHome home, LogState state, long syncedEndOffset, DurableMark mark) {
+    static LogSyncTask of(LogContext home, LogState state, long syncedEndOffset, DurableMark mark) {
         List<Segment> dirty = new ArrayList<>(2);
         for (int i = state.indexOf(syncedEndOffset);
                 i < state.segments().size() && syncedEndOffset < state.endOffset();
@@ -73,7 +73,7 @@ record LogSyncTask(
 
     @Override
     public Optional<JournalPart> journalPart() {
-        DurableMark.Reached from = mark.reached();
+        DurableMark.Position from = mark.reached();
         boolean current = end.generation() == mark.generation() && from.generation() == end.generation();
         if (segments.isEmpty() || !current || from.segmentBase() != end.segmentBase()) return Optional.empty();
         Segment last = segments.getLast();

@@ -5,7 +5,7 @@ import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
-import io.chronik.log.producer.StableEnd;
+import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.SyncTask;
 import java.nio.ByteBuffer;
@@ -40,7 +40,7 @@ public interface PartitionLog extends AutoCloseable {
 
     /// A client's records were refused for the moment, and are expected again: what their producer has sent
     /// behind them is not taken before them.
-    void onTurnedAway(MemoryRecords records);
+    void onRetriableRejection(MemoryRecords records);
 
     /// Appends the end of a transaction as the partition's leader; of one that has not written here it does no harm.
     /// `transactionVersion` is the coordinator's. Throws as [#appendAsLeader].
@@ -48,7 +48,7 @@ public interface PartitionLog extends AutoCloseable {
 
     /// Where the records end that are decided: all below belong to no transaction, or to one that has ended by a
     /// marker below `highWatermark`.
-    StableEnd stableEnd(long highWatermark);
+    LastStableOffset lastStableOffset(long highWatermark);
 
     /// Appends batches fetched from the leader, offsets and epochs as they are. They begin at the end offset, or
     /// above it where compaction has left a gap; an empty log also takes the batch that its start offset is in. All
@@ -103,8 +103,8 @@ public interface PartitionLog extends AutoCloseable {
     long deleteOldSegments(long highWatermark, long nowMs);
 
     /// Begins a compaction when the topic asks for one and enough has changed: a job for a background thread. Covers
-    /// complete segments below the [stable end][#stableEnd] of `highWatermark`. At most one at a time; empty while
-    /// one is running.
+    /// complete segments below the [stable end][#lastStableOffset] of `highWatermark`. At most one at a time; empty
+    /// while one is running.
     Optional<Compaction> prepareCompaction(long highWatermark, long nowMs);
 
     /// Takes the outcome of `compaction`, which has run: from now on the log reads the compacted segments. Nothing
@@ -126,7 +126,7 @@ public interface PartitionLog extends AutoCloseable {
 
         /// The bytes are not what the log goes on with: not whole batches, a checksum that fails, offsets or epochs
         /// that go back.
-        record Refused(String why) implements FollowerAppend {}
+        record Rejected(String why) implements FollowerAppend {}
     }
 
     /// Who appends: clients may not write control batches, and coordinators are not asked for producer state.

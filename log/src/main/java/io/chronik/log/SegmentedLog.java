@@ -8,23 +8,23 @@ import io.chronik.log.batch.AppendResult.Appended;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.FetchedBatches;
+import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
-import io.chronik.log.checkpoint.Checkpoints;
-import io.chronik.log.checkpoint.SmallFiles;
+import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
-import io.chronik.log.cleaner.Retention;
+import io.chronik.log.cleaner.RetentionPolicy;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.producer.ClientAppend;
 import io.chronik.log.producer.CoordinatorAppend;
+import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
-import io.chronik.log.producer.StableEnd;
 import io.chronik.log.read.LogState;
 import io.chronik.log.read.LogView;
-import io.chronik.log.recovery.Recovery.Recovered;
+import io.chronik.log.recovery.LogRecovery.Recovered;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.IndexMemory;
 import io.chronik.log.segment.LogDamaged;
@@ -45,16 +45,16 @@ import org.slf4j.LoggerFactory;
 /// see is the [LogState] published after each change. It has no open file while nothing happens to it.
 ///
 /// It knows in which order things must happen. [LogExtent] has where the log begins and ends, [LogSegments] the
-/// files, [ProducerStates] the producers, and [Checkpoints] what the next start need not read.
+/// files, [ProducerStates] the producers, and [CheckpointSchedule] what the next start need not read.
 final class SegmentedLog implements PartitionLog {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedLog.class);
 
-    private final LogHome home;
+    private final LogContext home;
     private final LogSegments segments;
     private final ProducerStates producers;
     private final SyncProgress synced;
-    private final Checkpoints checkpoints;
-    private final Compactions compactions;
+    private final CheckpointSchedule checkpoints;
+    private final CompactionDriver compactions;
     private final Consumer<PartitionLog> onClosed;
     private final LogExtent extent;
     private LogSettings settings;
@@ -65,16 +65,16 @@ final class SegmentedLog implements PartitionLog {
     private @Nullable IndexMemory indexMemory;
     private volatile LogState view;
 
-    SegmentedLog(LogHome home, LogSettings settings, Recovered recovered, Consumer<PartitionLog> onClosed) {
+    SegmentedLog(LogContext home, LogSettings settings, Recovered recovered, Consumer<PartitionLog> onClosed) {
         this.home = home;
         this.settings = settings;
         this.onClosed = onClosed;
         this.segments = new LogSegments(home, recovered.segments(), recovered.rolled(), this::requestCheckpoint);
         this.extent = new LogExtent(
-                SmallFiles.of(home.files()), recovered.startOffset(), recovered.endOffset(), recovered.epochs());
+                OffsetCheckpoints.of(home.files()), recovered.startOffset(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
         this.synced = new SyncProgress(home, segments.last(), extent.end());
-        this.checkpoints = new Checkpoints(
+        this.checkpoints = new CheckpointSchedule(
                 new CheckpointWriter(
                         home.files(),
                         home.services().closedLogs(),
@@ -82,7 +82,7 @@ final class SegmentedLog implements PartitionLog {
                 home.services().options().checkpointBytes(),
                 recovered.recoveryPoint());
         this.compactions =
-                new Compactions(home, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
+                new CompactionDriver(home, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
         this.view = state();
     }
 
@@ -143,7 +143,7 @@ final class SegmentedLog implements PartitionLog {
 
     private AppendResult append(AppendDecision decision, int leaderEpoch, long nowMs) {
         return switch (decision) {
-            case AppendDecision.Answer(AppendResult answer) -> answer;
+            case AppendDecision.Skip(AppendResult answer) -> answer;
             case AppendDecision.Write(ByteBuffer batches, long logAppendTimeMs) -> {
                 long baseOffset = extent.end();
                 BatchHeader.assign(batches, baseOffset, leaderEpoch);
@@ -167,9 +167,9 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public void onTurnedAway(MemoryRecords records) {
+    public void onRetriableRejection(MemoryRecords records) {
         ByteBuffer sent = records.buffer();
-        if (sent.remaining() >= BatchHeader.SIZE) producers.onTurnedAway(sent, sent.position());
+        if (sent.remaining() >= BatchHeader.SIZE) producers.onRetriableRejection(sent, sent.position());
     }
 
     @Override
@@ -181,8 +181,8 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public StableEnd stableEnd(long highWatermark) {
-        return producers.stableEnd(extent.start(), highWatermark);
+    public LastStableOffset lastStableOffset(long highWatermark) {
+        return producers.lastStableOffset(extent.start(), highWatermark);
     }
 
     @Override
@@ -195,7 +195,7 @@ final class SegmentedLog implements PartitionLog {
         long expected = inside ? BatchHeader.baseOffset(batches, batches.position()) : extent.end();
         Optional<String> wrong =
                 FetchedBatches.whyNotNext(batches, expected, extent.epochs().lastEpoch());
-        if (wrong.isPresent()) return new FollowerAppend.Refused(wrong.get());
+        if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
         long firstToRead = extent.start();
         if (inside) restartAt(expected);
         if (batches.hasRemaining()) write(batches, nowMs);
@@ -316,7 +316,7 @@ final class SegmentedLog implements PartitionLog {
         // What producers did in a segment must be in a snapshot before the segment goes.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
         long freed = removeOldest(
-                new Retention(settings.retention(), extent.start(), removable, nowMs).deletable(segments.all()));
+                new RetentionPolicy(settings.retention(), extent.start(), removable, nowMs).deletable(segments.all()));
         producers.expire(nowMs - home.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));
@@ -357,7 +357,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public Optional<Compaction> prepareCompaction(long highWatermark, long nowMs) {
-        return compactions.prepare(settings, stableEnd(highWatermark).offset(), view, producers, nowMs);
+        return compactions.prepare(settings, lastStableOffset(highWatermark).offset(), view, producers, nowMs);
     }
 
     @Override
@@ -416,7 +416,7 @@ final class SegmentedLog implements PartitionLog {
         try {
             beforeCut();
             // Before files go: with it recovery takes what is below for deleted.
-            SmallFiles.of(home.files()).writeStartOffset(offset);
+            OffsetCheckpoints.of(home.files()).writeStartOffset(offset);
             segments.clear();
         } catch (IOException e) {
             throw broken("new beginning of " + id() + " failed", e);

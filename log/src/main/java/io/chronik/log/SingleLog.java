@@ -6,7 +6,7 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
@@ -38,7 +38,7 @@ public final class SingleLog {
         try {
             LogServices services = new LogServices(
                     disk,
-                    DiskRoom.all(disk, directory),
+                    DiskSpace.all(disk, directory),
                     new OpenFiles(disk, options.maxOpenFiles(), sweep -> background.after(options.idleFileMs(), sweep)),
                     new IndexCache(options.indexCacheBytes()),
                     new DirectorySync(disk, directory.resolveSibling("")),

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// How far a log is synced, as its owner knows it. Whoever syncs is told here before files change. On the owner's lane
 /// but for [#task].
 final class SyncProgress {
-    private final LogHome home;
+    private final LogContext home;
     private final DurableMark mark;
 
     /// Everything below was synced.
@@ -20,13 +20,13 @@ final class SyncProgress {
     private long generation;
 
     /// Of a log that recovery has made durable up to `endOffset`, which is where `last` ends.
-    SyncProgress(LogHome home, @Nullable Segment last, long endOffset) {
+    SyncProgress(LogContext home, @Nullable Segment last, long endOffset) {
         this.home = home;
         this.endOffset = endOffset;
         this.mark = new DurableMark(
                 last == null
-                        ? new DurableMark.Reached(0, -1, 0, 0)
-                        : new DurableMark.Reached(0, last.baseOffset(), last.sizeBytes(), 0));
+                        ? new DurableMark.Position(0, -1, 0, 0)
+                        : new DurableMark.Position(0, last.baseOffset(), last.sizeBytes(), 0));
     }
 
     long endOffset() {

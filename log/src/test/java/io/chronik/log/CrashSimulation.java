@@ -6,7 +6,7 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailLimits;
-import io.chronik.log.sync.AdaptiveSyncRound;
+import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
@@ -213,7 +213,7 @@ final class CrashSimulation {
     private void make(List<SyncTask> tasks) throws IOException {
         List<SyncTask> left = random.nextInt(100) < journaledPercent ? journal(tasks) : tasks;
         if (random.nextInt(100) >= togetherPercent) for (SyncTask task : left) task.sync();
-        else AdaptiveSyncRound.syncTogether(disk.fileSystemSync(DATA).orElseThrow(), left);
+        else AdaptiveSync.syncTogether(disk.fileSystemSync(DATA).orElseThrow(), left);
     }
 
     private List<SyncTask> journal(List<SyncTask> tasks) throws IOException {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.log.PartitionLog.FollowerAppend.Appended;
-import io.chronik.log.PartitionLog.FollowerAppend.Refused;
+import io.chronik.log.PartitionLog.FollowerAppend.Rejected;
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.BatchHeader;
@@ -93,7 +93,7 @@ class FollowerLogTest {
         // Then
         assertThat(answer)
                 .isInstanceOfSatisfying(
-                        Refused.class, refused -> assertThat(refused.why()).contains(why));
+                        Rejected.class, refused -> assertThat(refused.why()).contains(why));
         assertThat(follower.view().endOffset()).isZero();
     }
 
@@ -106,7 +106,7 @@ class FollowerLogTest {
         var answer = follower.appendAsFollower(MemoryRecords.readableRecords(fetched()), 2000);
 
         // Then
-        assertThat(answer).isInstanceOf(Refused.class);
+        assertThat(answer).isInstanceOf(Rejected.class);
         assertThat(follower.view().endOffset()).isEqualTo(6);
     }
 

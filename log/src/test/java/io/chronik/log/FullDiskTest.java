@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,13 +24,13 @@ class FullDiskTest {
     void recordsLeaveRoomForWhatMakesRoom() throws IOException {
         // Given
         disk.capacity(32 * MIB);
-        DiskRoom room = DiskRoom.of(disk, Path.of("/data"));
+        DiskSpace room = DiskSpace.of(disk, Path.of("/data"));
 
         // When
         int files = 0;
-        var full = (DiskRoom.DiskFull) null;
+        var full = (DiskSpace.DiskFull) null;
         while (full == null) {
-            full = catchThrowableOfType(DiskRoom.DiskFull.class, () -> room.take(MIB));
+            full = catchThrowableOfType(DiskSpace.DiskFull.class, () -> room.take(MIB));
             if (full == null) fill(Path.of("/data/" + files++));
         }
 
@@ -51,7 +51,7 @@ class FullDiskTest {
     void aFileSystemThatDoesNotTellItsSizeIsNotFull() throws IOException {
         disk.capacity(0);
 
-        DiskRoom.of(disk, Path.of("/data")).take(100);
+        DiskSpace.of(disk, Path.of("/data")).take(100);
     }
 
     @Test

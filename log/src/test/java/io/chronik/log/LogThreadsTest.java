@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
-import io.chronik.log.sync.JournaledSyncRound;
+import io.chronik.log.sync.JournaledSync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class LogThreadsTest {
         List<String> expected = new ArrayList<>();
 
         // When: enough rounds for the journal to be made and used
-        for (int i = 0; i < 2 * JournaledSyncRound.ROUNDS_BEFORE; i++) {
+        for (int i = 0; i < 2 * JournaledSync.ROUNDS_BEFORE; i++) {
             MemoryRecords records = Batches.of(1000, "v" + i);
             var _ = log.appendAsLeader(records, 1, PartitionLog.Origin.CLIENT, 0);
             store.syncer().requestSync(client);
@@ -71,7 +71,7 @@ class LogThreadsTest {
         TopicIdPartition otherId = new TopicIdPartition(new Uuid(1, 1), new TopicPartition("other", 0));
         PartitionLog other = store.openOrCreate(otherId, LogSettings.defaults(), 0);
         List<String> expected = new ArrayList<>();
-        for (int i = 0; i < 2 * JournaledSyncRound.ROUNDS_BEFORE; i++) {
+        for (int i = 0; i < 2 * JournaledSync.ROUNDS_BEFORE; i++) {
             for (PartitionLog log : List.of(moved, other)) {
                 var _ = log.appendAsLeader(Batches.of(1000, "v" + i), 1, PartitionLog.Origin.CLIENT, 0);
                 store.syncer().requestSync(new LogOwner(log));

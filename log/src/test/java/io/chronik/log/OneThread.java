@@ -2,7 +2,7 @@ package io.chronik.log;
 
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.sync.DiskSyncer;
-import io.chronik.log.sync.SyncRound;
+import io.chronik.log.sync.SyncStrategy;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,7 @@ public final class OneThread implements LogThreads {
     }
 
     @Override
-    public DiskSyncer syncer(SyncRound round, DiskSyncer.Listener listener) {
+    public DiskSyncer syncer(SyncStrategy round, DiskSyncer.Listener listener) {
         return new DiskSyncer() {
             @Override
             public void requestSync(Client client) {

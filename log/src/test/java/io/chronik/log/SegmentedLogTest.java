@@ -246,8 +246,8 @@ class SegmentedLogTest {
         append(log, Batches.of(1000, "removed", "kept"));
         TestLogs.sync(log);
         log.advanceStartOffset(1);
-        log.onTurnedAway(Batches.idempotent(9, 0, 5, "a", "b"));
-        log.onTurnedAway(Batches.idempotent(9, 0, 7, "c"));
+        log.onRetriableRejection(Batches.idempotent(9, 0, 5, "a", "b"));
+        log.onRetriableRejection(Batches.idempotent(9, 0, 7, "c"));
 
         // When
         AppendResult early = append(log, Batches.idempotent(9, 0, 7, "c"));

@@ -5,14 +5,14 @@ import io.chronik.log.checkpoint.HighWatermarks;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.DirectorySync;
-import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.segment.IndexCache;
-import io.chronik.log.sync.AdaptiveSyncRound;
+import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.JournalReplay;
 import io.chronik.log.sync.SyncTask;
@@ -76,7 +76,7 @@ public final class SimulatedLogs {
         journal.forgetReplayed(lastSequence);
         this.services = new LogServices(
                 disk,
-                DiskRoom.all(disk, dataDir),
+                DiskSpace.all(disk, dataDir),
                 new OpenFiles(disk, options.maxOpenFiles(), sweep -> background.after(options.idleFileMs(), sweep)),
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, partitions),
@@ -120,7 +120,7 @@ public final class SimulatedLogs {
         List<SyncTask> others = round == Round.JOURNAL && journal.isReady() ? journal.sync(tasks) : tasks;
         if (others.isEmpty()) return;
         if (round == Round.FILE_SYSTEM) {
-            AdaptiveSyncRound.syncTogether(disk.fileSystemSync(dataDir).orElseThrow(), others);
+            AdaptiveSync.syncTogether(disk.fileSystemSync(dataDir).orElseThrow(), others);
         } else {
             for (SyncTask task : others) task.sync();
         }
@@ -152,7 +152,7 @@ public final class SimulatedLogs {
         highWatermarks.drop(id.topicId(), id.partition());
     }
 
-    public boolean isThere(TopicIdPartition id) {
+    public boolean exists(TopicIdPartition id) {
         return disk.exists(
                 services.partitions().directory().resolve(PartitionDirectory.name(id.topicId(), id.partition())));
     }

@@ -7,7 +7,7 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskRoom;
+import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
@@ -53,7 +53,7 @@ public final class TestLogs {
     }
 
     private LogServices services(LogStoreOptions options) {
-        DiskRoom room = room();
+        DiskSpace room = room();
         tailWork.clear();
         AtOnce whenAsked = new AtOnce((_, task) -> tailWork.add(task));
         return new LogServices(
@@ -79,9 +79,9 @@ public final class TestLogs {
                 syncFailures::add);
     }
 
-    private DiskRoom room() {
+    private DiskSpace room() {
         try {
-            return DiskRoom.of(disk, dataDir);
+            return DiskSpace.of(disk, dataDir);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

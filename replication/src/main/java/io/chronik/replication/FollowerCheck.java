@@ -13,5 +13,5 @@ public sealed interface FollowerCheck {
     record OutOfRange(long startOffset, long endOffset) implements FollowerCheck {}
 
     /// NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH or STALE_BROKER_EPOCH.
-    record Refused(Errors error) implements FollowerCheck {}
+    record Rejected(Errors error) implements FollowerCheck {}
 }

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /// A follower in one leader epoch. It syncs what it has, fetches from where that ends, appends, syncs, and so on: its
 /// fetch offset is its durable end, and so its acknowledgement. Where its log is not its leader's it is cut. On the
 /// partition's lane.
-final class Following implements Role {
+final class Following implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
     private static final long RETRY_FETCH_MS = 100;
     private static final long RETRY_APPEND_MS = 1_000;
@@ -105,15 +105,15 @@ final class Following implements Role {
 
     // ---- Answers ----
 
-    void onFetched(Fetched fetched) {
+    void onFetched(FetchResult fetched) {
         if (!isAnswer(fetched)) return;
         try {
             switch (fetched) {
-                case Fetched.Records records -> onRecords(records);
-                case Fetched.Diverged(long id, int epoch, long end) -> cut(commonEnd(epoch, end));
-                case Fetched.OutOfRange(long id, long leaderStart, long leaderEnd) ->
+                case FetchResult.Records records -> onRecords(records);
+                case FetchResult.Diverged(long id, int epoch, long end) -> cut(commonEnd(epoch, end));
+                case FetchResult.OutOfRange(long id, long leaderStart, long leaderEnd) ->
                     onOutOfRange(leaderStart, leaderEnd);
-                case Fetched.Failed failed -> fetchLater(RETRY_FETCH_MS);
+                case FetchResult.Failed failed -> fetchLater(RETRY_FETCH_MS);
             }
         } catch (LogFailure failure) {
             LOG.atWarn()
@@ -126,11 +126,11 @@ final class Following implements Role {
     }
 
     /// An answer to anything else is late: what it says may be about records that are not here any more.
-    private boolean isAnswer(Fetched fetched) {
+    private boolean isAnswer(FetchResult fetched) {
         return state == State.FETCHING && fetched.fetchId() == askedId;
     }
 
-    private void onRecords(Fetched.Records fetched) {
+    private void onRecords(FetchResult.Records fetched) {
         dropWhatIsGoneAtTheLeader(fetched);
         switch (replica.log.appendAsFollower(fetched.records(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
@@ -138,7 +138,7 @@ final class Following implements Role {
                 leaderStartOffset = fetched.leaderStartOffset();
                 syncThenFetch();
             }
-            case FollowerAppend.Refused(String why) -> {
+            case FollowerAppend.Rejected(String why) -> {
                 LOG.atError()
                         .addKeyValue("partition", replica.id)
                         .addKeyValue("leader", replica.assignment().leader())
@@ -152,7 +152,7 @@ final class Following implements Role {
 
     /// The leader's log begins inside of a batch, and where this one ends: whether this one had that batch can't be
     /// asked any more, and what it has instead ends inside of it, too.
-    private void dropWhatIsGoneAtTheLeader(Fetched.Records fetched) {
+    private void dropWhatIsGoneAtTheLeader(FetchResult.Records fetched) {
         LogView own = replica.log.view();
         if (fetched.leaderStartOffset() < own.endOffset() || own.startOffset() == own.endOffset()) return;
         for (var batch : fetched.records().batches()) {

@@ -6,7 +6,7 @@ import io.chronik.log.batch.EndMarker;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
-import io.chronik.replication.Partition.CoordinatorAppend;
+import io.chronik.replication.Partition.CoordinatorAppendResult;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /// A leader in one leader epoch: it appends, learns from its followers how far they are, moves the high watermark, and
 /// acknowledges. When the in-sync set should be another one it asks the controller. On the partition's lane.
-final class Leading implements Role {
+final class Leading implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
     private static final int EXPIRY_CHECK_MS = 500;
 
@@ -26,7 +26,7 @@ final class Leading implements Role {
     private final ReplicaState replica;
     private final long maxLagMs;
     private final ReplicaProgress progress;
-    private final ProposedIsr proposedIsr;
+    private final IsrProposer proposedIsr;
     private final PendingAcks leaderAcks = new PendingAcks();
     private final PendingAcks allAcks = new PendingAcks();
 
@@ -46,7 +46,7 @@ final class Leading implements Role {
                 electedEnd,
                 replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
-        this.proposedIsr = new ProposedIsr(progress);
+        this.proposedIsr = new IsrProposer(progress);
     }
 
     private int required(int minInSyncReplicas) {
@@ -86,7 +86,7 @@ final class Leading implements Role {
     void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
         if (lacksReplicas(acks)) {
             // Before the answer: whoever has it may use the buffer again.
-            replica.log.onTurnedAway(records);
+            replica.log.onRetriableRejection(records);
             refuse(reply);
         } else append(() -> appendToLog(records, Origin.CLIENT), acks, timeoutMs, reply);
     }
@@ -117,7 +117,7 @@ final class Leading implements Role {
             return replica.log.appendAsLeader(
                     records, replica.assignment().leaderEpoch(), origin, replica.wallClock.nowMs());
         } catch (LogFailure failure) {
-            if (origin == Origin.CLIENT) replica.log.onTurnedAway(records);
+            if (origin == Origin.CLIENT) replica.log.onRetriableRejection(records);
             throw failure;
         }
     }
@@ -166,28 +166,28 @@ final class Leading implements Role {
         replica.tellEndListeners();
     }
 
-    CoordinatorAppend appendAsCoordinator(MemoryRecords records) {
+    CoordinatorAppendResult appendAsCoordinator(MemoryRecords records) {
         return appendAsCoordinator(() -> appendToLog(records, Origin.COORDINATOR));
     }
 
-    CoordinatorAppend appendMarkerAsCoordinator(EndMarker marker, int transactionVersion) {
+    CoordinatorAppendResult appendMarkerAsCoordinator(EndMarker marker, int transactionVersion) {
         return appendAsCoordinator(() -> appendToLog(marker, transactionVersion));
     }
 
-    private CoordinatorAppend appendAsCoordinator(Supplier<AppendResult> write) {
-        if (!progress.hasEnoughInSync()) return new CoordinatorAppend.Failed(Errors.NOT_ENOUGH_REPLICAS, "");
+    private CoordinatorAppendResult appendAsCoordinator(Supplier<AppendResult> write) {
+        if (!progress.hasEnoughInSync()) return new CoordinatorAppendResult.Failed(Errors.NOT_ENOUGH_REPLICAS, "");
         try {
             return switch (write.get()) {
                 case AppendResult.Appended appended -> {
                     afterAppend();
-                    yield new CoordinatorAppend.Appended(appended.endOffset());
+                    yield new CoordinatorAppendResult.Appended(appended.endOffset());
                 }
-                case AppendResult.Duplicate duplicate -> new CoordinatorAppend.Appended(duplicate.endOffset());
+                case AppendResult.Duplicate duplicate -> new CoordinatorAppendResult.Appended(duplicate.endOffset());
                 case AppendResult.Rejected rejected ->
-                    new CoordinatorAppend.Failed(rejected.error(), rejected.message());
+                    new CoordinatorAppendResult.Failed(rejected.error(), rejected.message());
             };
         } catch (LogFailure failure) {
-            return new CoordinatorAppend.Failed(Errors.KAFKA_STORAGE_ERROR, String.valueOf(failure.getMessage()));
+            return new CoordinatorAppendResult.Failed(Errors.KAFKA_STORAGE_ERROR, String.valueOf(failure.getMessage()));
         }
     }
 
@@ -280,7 +280,7 @@ final class Leading implements Role {
     }
 
     private static Optional<FollowerCheck> refused(Errors error) {
-        return Optional.of(new FollowerCheck.Refused(error));
+        return Optional.of(new FollowerCheck.Rejected(error));
     }
 
     long lowWatermark() {
@@ -293,7 +293,7 @@ final class Leading implements Role {
                 .ifPresent(proposal -> replica.peers.proposeIsr(replica.partition, proposal));
     }
 
-    void onIsrAnswer(IsrProposal proposal, IsrAnswer answer) {
+    void onIsrAnswer(IsrProposal proposal, IsrProposalResult answer) {
         if (proposedIsr.onAnswer(proposal.proposalId(), answer, replica.lane.nowMs())) onProgress();
     }
 }

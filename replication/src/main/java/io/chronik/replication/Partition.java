@@ -98,7 +98,7 @@ public final class Partition {
     private void takeRole(Assignment assignment) {
         leaveRole();
         boolean isReplica = assignment.replicas().contains(replica.self);
-        if (!isReplica || assignment.leader() == Assignment.NO_LEADER) replica.become(new Role.Idle());
+        if (!isReplica || assignment.leader() == Assignment.NO_LEADER) replica.become(new ReplicaRole.Idle());
         else if (assignment.leader() == replica.self) lead();
         else follow();
     }
@@ -107,8 +107,8 @@ public final class Partition {
         switch (replica.role()) {
             case Leading leading -> leading.end();
             case Following following -> following.end();
-            case Role.Idle idle -> {}
-            case Role.Closed closed -> {}
+            case ReplicaRole.Idle idle -> {}
+            case ReplicaRole.Closed closed -> {}
         }
     }
 
@@ -141,15 +141,16 @@ public final class Partition {
     public void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
         if (replica.role() instanceof Leading leading) leading.append(records, acks, timeoutMs, reply);
         else {
-            onTurnedAway(records);
+            onRetriableRejection(records);
             reply.on(new AppendOutcome.NotLeader());
         }
     }
 
-    /// Records that were refused before they came here: see [PartitionLog#onTurnedAway]. In every role: this replica
+    /// Records that were refused before they came here: see [PartitionLog#onRetriableRejection]. In every role: this
+    /// replica
     /// may lead when the next batch on the same connection comes.
-    public void onTurnedAway(MemoryRecords records) {
-        replica.log.onTurnedAway(records);
+    public void onRetriableRejection(MemoryRecords records) {
+        replica.log.onRetriableRejection(records);
     }
 
     /// Appends a coordinator's batches. Returns the log's end offset (exclusive) after them, at once; the caller
@@ -157,17 +158,18 @@ public final class Partition {
     ///
     /// Only in the leader epoch that the coordinator is of. When its node leads again after others, it is
     /// still up for a moment, and does not know what they have written.
-    public CoordinatorAppend appendAsCoordinator(MemoryRecords records, int leaderEpoch) {
+    public CoordinatorAppendResult appendAsCoordinator(MemoryRecords records, int leaderEpoch) {
         return replica.role() instanceof Leading leading && replica.assignment().leaderEpoch() == leaderEpoch
                 ? leading.appendAsCoordinator(records)
-                : new CoordinatorAppend.NotLeader();
+                : new CoordinatorAppendResult.NotLeader();
     }
 
     /// The same for the end of a transaction: `transactionVersion` is that of the transaction's coordinator.
-    public CoordinatorAppend appendMarkerAsCoordinator(EndMarker marker, int transactionVersion, int leaderEpoch) {
+    public CoordinatorAppendResult appendMarkerAsCoordinator(
+            EndMarker marker, int transactionVersion, int leaderEpoch) {
         return replica.role() instanceof Leading leading && replica.assignment().leaderEpoch() == leaderEpoch
                 ? leading.appendMarkerAsCoordinator(marker, transactionVersion)
-                : new CoordinatorAppend.NotLeader();
+                : new CoordinatorAppendResult.NotLeader();
     }
 
     /// Appends the end of a transaction, and answers when it is committed.
@@ -188,12 +190,12 @@ public final class Partition {
     }
 
     /// What became of a coordinator's append.
-    public sealed interface CoordinatorAppend {
-        record Appended(long endOffset) implements CoordinatorAppend {}
+    public sealed interface CoordinatorAppendResult {
+        record Appended(long endOffset) implements CoordinatorAppendResult {}
 
-        record NotLeader() implements CoordinatorAppend {}
+        record NotLeader() implements CoordinatorAppendResult {}
 
-        record Failed(Errors error, String message) implements CoordinatorAppend {}
+        record Failed(Errors error, String message) implements CoordinatorAppendResult {}
     }
 
     /// A follower asks for what follows its position, which counts from now on unless it is refused. The records are
@@ -201,7 +203,7 @@ public final class Partition {
     public FollowerCheck onFollowerFetch(FollowerPosition position) {
         return replica.role() instanceof Leading leading
                 ? leading.onFollowerFetch(position)
-                : new FollowerCheck.Refused(Errors.NOT_LEADER_OR_FOLLOWER);
+                : new FollowerCheck.Rejected(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     /// Where the log begins on that in-sync replica where it begins first, as far as this leader knows; here, when
@@ -218,7 +220,7 @@ public final class Partition {
     }
 
     /// What became of a proposal of this leader epoch; of an earlier one it is ignored.
-    public void onIsrAnswer(IsrProposal proposal, IsrAnswer answer) {
+    public void onIsrProposalResult(IsrProposal proposal, IsrProposalResult answer) {
         if (proposal.leaderEpoch() != replica.assignment().leaderEpoch()) return;
         if (replica.role() instanceof Leading leading) leading.onIsrAnswer(proposal, answer);
     }
@@ -226,7 +228,7 @@ public final class Partition {
     // ---- Following ----
 
     /// The leader's answer. Blocks on the disk where the log has to be cut, which is rare.
-    public void onFetched(Fetched fetched) {
+    public void onFetched(FetchResult fetched) {
         if (replica.role() instanceof Following following) following.onFetched(fetched);
     }
 
@@ -240,7 +242,7 @@ public final class Partition {
         if (target < 0 || target > highWatermark) return new DeleteRecordsResult.OutOfRange(highWatermark);
         try {
             replica.log.advanceStartOffset(target);
-            replica.log.deleteOldSegments(highWatermark, replica.wallClock.believedMs());
+            replica.log.deleteOldSegments(highWatermark, replica.wallClock.retentionNowMs());
         } catch (LogFailure failure) {
             return new DeleteRecordsResult.StorageFailed(String.valueOf(failure.getMessage()));
         }
@@ -263,21 +265,21 @@ public final class Partition {
     /// Retention: drops what the settings no longer keep. Returns the bytes freed.
     public long deleteOldSegments() {
         if (replica.isClosed()) return 0;
-        long freed = replica.log.deleteOldSegments(replica.highWatermark(), replica.wallClock.believedMs());
+        long freed = replica.log.deleteOldSegments(replica.highWatermark(), replica.wallClock.retentionNowMs());
         replica.publish();
         return freed;
     }
 
     /// See [PartitionLog#forgetIdleProducers].
     public void forgetProducersIdleFor(long idleMs) {
-        if (!replica.isClosed()) replica.log.forgetIdleProducers(replica.wallClock.believedMs() - idleMs);
+        if (!replica.isClosed()) replica.log.forgetIdleProducers(replica.wallClock.retentionNowMs() - idleMs);
     }
 
     /// Compaction, if one is due: to be run on a background thread and brought back to [#completeCompaction].
     public Optional<Compaction> prepareCompaction() {
         return replica.isClosed()
                 ? Optional.empty()
-                : replica.log.prepareCompaction(replica.highWatermark(), replica.wallClock.believedMs());
+                : replica.log.prepareCompaction(replica.highWatermark(), replica.wallClock.retentionNowMs());
     }
 
     /// Takes what a compaction has made. Returns the bytes saved.
@@ -304,7 +306,7 @@ public final class Partition {
     private boolean stop() {
         if (replica.isClosed()) return false;
         leaveRole();
-        replica.become(new Role.Closed());
+        replica.become(new ReplicaRole.Closed());
         replica.publish();
         replica.tellListeners();
         replica.listeners().clear();

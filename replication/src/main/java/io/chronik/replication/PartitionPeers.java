@@ -11,7 +11,7 @@ public interface PartitionPeers {
 
     void stopFetching(TopicIdPartition id);
 
-    /// Answered by [Partition#onIsrAnswer], once.
+    /// Answered by [Partition#onIsrProposalResult], once.
     void proposeIsr(Partition partition, IsrProposal proposal);
 
     /// Records [fromOffset, toOffset) were committed as far as this replica knew, and its leader does not have them: an
@@ -28,7 +28,7 @@ public interface PartitionPeers {
 
         @Override
         public void proposeIsr(Partition partition, IsrProposal proposal) {
-            partition.lane().execute(() -> partition.onIsrAnswer(proposal, new IsrAnswer.Unknown()));
+            partition.lane().execute(() -> partition.onIsrProposalResult(proposal, new IsrProposalResult.Unknown()));
         }
     };
 }

@@ -1,14 +1,14 @@
 package io.chronik.replication;
 
-import io.chronik.log.producer.StableEnd;
+import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 
 /// What others may see of a partition replica: an immutable state, published by its lane after each change.
-/// `highWatermark` (exclusive) bounds what consumers may read, `stableEnd` what those may who want decided records
+/// `highWatermark` (exclusive) bounds what consumers may read, `lso` what those may who want decided records
 /// only. `servesLatest`: a leader's high watermark has reached the end that its log had when it was elected; before
 /// that it may be behind what was acknowledged by the leader before it.
 public record PartitionView(
-        Assignment assignment, Role role, long highWatermark, StableEnd stableEnd, boolean servesLatest, LogView log) {
+        Assignment assignment, Role role, long highWatermark, LastStableOffset lso, boolean servesLatest, LogView log) {
     public enum Role {
         LEADING,
         FOLLOWING,
@@ -25,6 +25,6 @@ public record PartitionView(
     }
 
     public long lastStableOffset() {
-        return stableEnd.offset();
+        return lso.offset();
     }
 }

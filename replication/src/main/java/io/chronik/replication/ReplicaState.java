@@ -11,7 +11,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// What a replica has in every role: its log, what the metadata says of it, how far it knows its records to be
-/// committed, and who hears of that. The [Partition] owns it, and lends it to the [Role] that it has now. On the
+/// committed, and who hears of that. The [Partition] owns it, and lends it to the [ReplicaRole] that it has now. On the
 /// partition's lane, but for [#view()].
 final class ReplicaState {
     final Partition partition;
@@ -26,7 +26,7 @@ final class ReplicaState {
     private final Set<HighWatermarkListener> listeners = new LinkedHashSet<>();
     private final Set<LogEndListener> endListeners = new LinkedHashSet<>();
     private Assignment assignment = Assignment.NONE;
-    private Role role = new Role.Idle();
+    private ReplicaRole role = new ReplicaRole.Idle();
     private long highWatermark;
 
     /// The leader epoch in which the high watermark was last learnt.
@@ -67,16 +67,16 @@ final class ReplicaState {
         assignment = next;
     }
 
-    Role role() {
+    ReplicaRole role() {
         return role;
     }
 
-    void become(Role next) {
+    void become(ReplicaRole next) {
         role = next;
     }
 
     boolean isClosed() {
-        return role instanceof Role.Closed;
+        return role instanceof ReplicaRole.Closed;
     }
 
     /// No other question of this replica has this id: an answer may come when another role has asked since.
@@ -170,14 +170,14 @@ final class ReplicaState {
 
     private PartitionView state() {
         PartitionView.Role seen = switch (role) {
-            case Role.Idle idle -> PartitionView.Role.IDLE;
-            case Role.Closed closed -> PartitionView.Role.IDLE;
+            case ReplicaRole.Idle idle -> PartitionView.Role.IDLE;
+            case ReplicaRole.Closed closed -> PartitionView.Role.IDLE;
             case Leading leading -> PartitionView.Role.LEADING;
             case Following following -> PartitionView.Role.FOLLOWING;
         };
         boolean servesLatest = role instanceof Leading leading && leading.servesLatest();
         return new PartitionView(
-                assignment, seen, highWatermark, log.stableEnd(highWatermark), servesLatest, log.view());
+                assignment, seen, highWatermark, log.lastStableOffset(highWatermark), servesLatest, log.view());
     }
 
     Set<HighWatermarkListener> listeners() {

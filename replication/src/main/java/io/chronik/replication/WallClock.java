@@ -6,8 +6,8 @@ public interface WallClock {
     /// Milliseconds since the epoch.
     long nowMs();
 
-    /// The same for what is deleted when it is old, which can't be taken back: see [BelievedTime].
-    default long believedMs() {
+    /// The same for what is deleted when it is old, which can't be taken back: see [RetentionClock].
+    default long retentionNowMs() {
         return nowMs();
     }
 }

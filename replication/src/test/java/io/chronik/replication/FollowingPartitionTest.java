@@ -18,7 +18,7 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     private void answer(MemoryRecords records, long highWatermark) {
-        partition.onFetched(new Fetched.Records(peers.lastPoint().fetchId(), records, highWatermark, 0));
+        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), records, highWatermark, 0));
     }
 
     private void followWithTwoRecords() {
@@ -71,7 +71,7 @@ class FollowingPartitionTest extends OneReplica {
         FetchPoint before = peers.points.get(1);
 
         // When
-        partition.onFetched(new Fetched.Diverged(before.fetchId(), 0, 0));
+        partition.onFetched(new FetchResult.Diverged(before.fetchId(), 0, 0));
 
         // Then
         assertThat(partition.view().log().endOffset()).isEqualTo(2);
@@ -84,7 +84,7 @@ class FollowingPartitionTest extends OneReplica {
         partition.assign(led(OTHER, 2, 2, SELF, OTHER));
 
         // When
-        partition.onFetched(new Fetched.Diverged(peers.lastPoint().fetchId(), 1, 1));
+        partition.onFetched(new FetchResult.Diverged(peers.lastPoint().fetchId(), 1, 1));
         syncer.runRound();
 
         // Then
@@ -99,7 +99,7 @@ class FollowingPartitionTest extends OneReplica {
         partition.assign(led(OTHER, 2, 2, SELF, OTHER));
 
         // When
-        partition.onFetched(new Fetched.Diverged(peers.lastPoint().fetchId(), 0, 0));
+        partition.onFetched(new FetchResult.Diverged(peers.lastPoint().fetchId(), 0, 0));
         syncer.runRound();
 
         // Then
@@ -116,7 +116,7 @@ class FollowingPartitionTest extends OneReplica {
         partition.assign(new Assignment(List.of(SELF, OTHER), List.of(OTHER), OTHER, 2, 2, 2));
 
         // When
-        partition.onFetched(new Fetched.Diverged(peers.lastPoint().fetchId(), 0, 0));
+        partition.onFetched(new FetchResult.Diverged(peers.lastPoint().fetchId(), 0, 0));
         syncer.runRound();
 
         // Then
@@ -131,7 +131,7 @@ class FollowingPartitionTest extends OneReplica {
         followWithTwoRecords();
 
         // When
-        partition.onFetched(new Fetched.OutOfRange(peers.lastPoint().fetchId(), 100, 200));
+        partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), 100, 200));
         syncer.runRound();
 
         // Then
@@ -145,7 +145,7 @@ class FollowingPartitionTest extends OneReplica {
         followWithTwoRecords();
 
         // When
-        partition.onFetched(new Fetched.Records(peers.lastPoint().fetchId(), fetched(2, 1, "c"), 3, 2));
+        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), fetched(2, 1, "c"), 3, 2));
 
         // Then
         assertThat(partition.view().highWatermark()).isEqualTo(1);
@@ -166,7 +166,7 @@ class FollowingPartitionTest extends OneReplica {
         batch.setPartitionLeaderEpoch(2);
 
         // When
-        partition.onFetched(new Fetched.Records(peers.lastPoint().fetchId(), three, 4, 2));
+        partition.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), three, 4, 2));
         syncer.runRound();
 
         // Then

@@ -46,10 +46,10 @@ class LeadingPartitionTest extends OneReplica {
         // Then
         assertThat(List.of(older, newer, ghost, stranger))
                 .containsExactly(
-                        new FollowerCheck.Refused(Errors.FENCED_LEADER_EPOCH),
-                        new FollowerCheck.Refused(Errors.UNKNOWN_LEADER_EPOCH),
-                        new FollowerCheck.Refused(Errors.STALE_BROKER_EPOCH),
-                        new FollowerCheck.Refused(Errors.NOT_LEADER_OR_FOLLOWER));
+                        new FollowerCheck.Rejected(Errors.FENCED_LEADER_EPOCH),
+                        new FollowerCheck.Rejected(Errors.UNKNOWN_LEADER_EPOCH),
+                        new FollowerCheck.Rejected(Errors.STALE_BROKER_EPOCH),
+                        new FollowerCheck.Rejected(Errors.NOT_LEADER_OR_FOLLOWER));
         assertThat(answers).isEmpty();
     }
 
@@ -87,7 +87,7 @@ class LeadingPartitionTest extends OneReplica {
         IsrProposal proposal = peers.proposals.getLast();
         assertThat(proposal.replicas()).containsExactly(SELF);
         assertThat(proposal.partitionEpoch()).isEqualTo(1);
-        partition.onIsrAnswer(proposal, new IsrAnswer.Committed(2));
+        partition.onIsrProposalResult(proposal, new IsrProposalResult.Committed(2));
         assertThat(answers).isEmpty();
         partition.assign(led(SELF, 1, 2, SELF));
         assertThat(answers).containsExactly(new AppendOutcome.Committed(0, -1, 0));
@@ -102,7 +102,7 @@ class LeadingPartitionTest extends OneReplica {
         assertThat(joining.replicas()).containsExactly(SELF, OTHER);
 
         // When
-        partition.onIsrAnswer(joining, new IsrAnswer.Unknown());
+        partition.onIsrProposalResult(joining, new IsrProposalResult.Unknown());
         partition.append(Batches.of(1_000, "a"), Acks.ALL, TIMEOUT_MS, answers::add);
         syncer.runRound();
         partition.checkIsr();
@@ -143,9 +143,9 @@ class LeadingPartitionTest extends OneReplica {
 
         // Then
         assertThat(partition.appendAsCoordinator(Batches.of(1_000, "a"), 1))
-                .isEqualTo(new Partition.CoordinatorAppend.NotLeader());
+                .isEqualTo(new Partition.CoordinatorAppendResult.NotLeader());
         assertThat(partition.appendAsCoordinator(Batches.of(1_000, "a"), 3))
-                .isEqualTo(new Partition.CoordinatorAppend.Appended(1));
+                .isEqualTo(new Partition.CoordinatorAppendResult.Appended(1));
     }
 
     @Test

@@ -4,7 +4,7 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.replication.FetchPoint;
-import io.chronik.replication.Fetched;
+import io.chronik.replication.FetchResult;
 import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.HighWatermarkListener;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /// there is something for it, reading outside the partition's lane from a state that may be old by then.
 final class FollowerFetches implements LogEndListener, HighWatermarkListener {
     interface Reply {
-        void on(Fetched fetched);
+        void on(FetchResult fetched);
     }
 
     private static final class Waiting {
@@ -36,7 +36,7 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
             this.reply = reply;
         }
 
-        void answer(Fetched fetched) {
+        void answer(FetchResult fetched) {
             if (answered) return;
             answered = true;
             reply.on(fetched);
@@ -64,8 +64,8 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
         return partition == other;
     }
 
-    static Fetched failed(FetchPoint point, Errors error) {
-        return new Fetched.Failed(point.fetchId(), error);
+    static FetchResult failed(FetchPoint point, Errors error) {
+        return new FetchResult.Failed(point.fetchId(), error);
     }
 
     void onFetch(int from, long nodeEpoch, FetchPoint point, Reply reply) {
@@ -82,13 +82,13 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
             switch (check) {
                 case FollowerCheck.Serve(PartitionView view) -> serveOrWait(asked, view);
                 case FollowerCheck.Diverged diverged ->
-                    asked.answer(new Fetched.Diverged(
+                    asked.answer(new FetchResult.Diverged(
                             point.fetchId(),
                             diverged.end().epoch(),
                             diverged.end().endOffset()));
                 case FollowerCheck.OutOfRange(long start, long end) ->
-                    asked.answer(new Fetched.OutOfRange(point.fetchId(), start, end));
-                case FollowerCheck.Refused(Errors error) -> asked.answer(failed(point, error));
+                    asked.answer(new FetchResult.OutOfRange(point.fetchId(), start, end));
+                case FollowerCheck.Rejected(Errors error) -> asked.answer(failed(point, error));
             }
         });
     }
@@ -132,19 +132,19 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
         });
     }
 
-    private Fetched read(FetchPoint point, PartitionView view) {
+    private FetchResult read(FetchPoint point, PartitionView view) {
         if (!view.leading() || view.leaderEpoch() != point.leaderEpoch()) {
             return failed(point, Errors.NOT_LEADER_OR_FOLLOWER);
         }
         int maxBytes = (int) chance.between(100, 4_000);
         try (LogSlice slice = view.log().read(point.fetchOffset(), Long.MAX_VALUE, maxBytes, true)) {
-            return new Fetched.Records(
+            return new FetchResult.Records(
                     point.fetchId(),
                     MemoryRecords.readableRecords(slice.copy()),
                     view.highWatermark(),
                     view.log().startOffset());
         } catch (OffsetOutOfRange e) {
-            return new Fetched.OutOfRange(
+            return new FetchResult.OutOfRange(
                     point.fetchId(), view.log().startOffset(), view.log().endOffset());
         } catch (LogFailure | IOException e) {
             // Its files went while it was read: the log was cut or deleted by a later event.

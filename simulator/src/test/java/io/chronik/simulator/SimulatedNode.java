@@ -7,7 +7,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.replication.FetchPoint;
-import io.chronik.replication.Fetched;
+import io.chronik.replication.FetchResult;
 import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
@@ -361,10 +361,10 @@ public final class SimulatedNode {
             controller.probeNodesWith(this::probe);
             metadata.begin(controller);
             var _ = session.start();
-            process.every(40, registry.upkeep()::checkIsrs);
-            process.every(150, registry.upkeep()::writeHighWatermarks);
-            process.every(200, registry.upkeep()::deleteOldSegments);
-            process.every(200, registry::giveUpLost);
+            process.every(40, registry.maintenance()::checkIsrs);
+            process.every(150, registry.maintenance()::writeHighWatermarks);
+            process.every(200, registry.maintenance()::deleteOldSegments);
+            process.every(200, registry::checkForLostReplicas);
         }
 
         @Override
@@ -467,7 +467,7 @@ public final class SimulatedNode {
         }
 
         /// In production the answer of an earlier request may still come: the partition has to know.
-        private void onFetched(Asking asked, Fetched fetched) {
+        private void onFetched(Asking asked, FetchResult fetched) {
             int partition = cluster.topics().index(asked.partition.id());
             if (asked.equals(asking.get(partition))) asking.remove(partition);
             cluster.trace("node %d: %s: %s", id, asked.point, fetched);

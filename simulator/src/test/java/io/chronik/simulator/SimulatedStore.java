@@ -68,8 +68,8 @@ final class SimulatedStore implements LogStore {
     }
 
     @Override
-    public boolean isThere(TopicIdPartition id) {
-        return logs.isThere(id);
+    public boolean exists(TopicIdPartition id) {
+        return logs.exists(id);
     }
 
     @Override

@@ -7,5 +7,5 @@ public sealed interface AppendDecision {
     /// `batches` are whole, their offsets and epoch not assigned; `logAppendTimeMs` is -1 for CreateTime.
     record Write(ByteBuffer batches, long logAppendTimeMs) implements AppendDecision {}
 
-    record Answer(AppendResult result) implements AppendDecision {}
+    record Skip(AppendResult result) implements AppendDecision {}
 }

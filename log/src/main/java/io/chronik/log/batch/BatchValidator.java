@@ -32,13 +32,13 @@ public final class BatchValidator {
         /// CreateTime.
         record Accepted(ByteBuffer batch, long logAppendTimeMs) implements Verdict {}
 
-        record Refused(Rejected answer) implements Verdict {}
+        record Invalid(Rejected answer) implements Verdict {}
     }
 
     /// Checks, and stamps in place what the leader decides about time. `records` is left as it was when refused.
     public static Verdict validate(ByteBuffer records, LogSettings settings, long nowMs) {
         Optional<Rejected> problem = frameProblem(records, settings).or(() -> headerProblem(records));
-        if (problem.isPresent()) return new Verdict.Refused(problem.get());
+        if (problem.isPresent()) return new Verdict.Invalid(problem.get());
         return new Walk(records, settings, nowMs).verdict();
     }
 
@@ -225,7 +225,7 @@ public final class BatchValidator {
         }
 
         private Verdict refused(Errors error, String message) {
-            return new Verdict.Refused(new Rejected(error, message, List.copyOf(errors)));
+            return new Verdict.Invalid(new Rejected(error, message, List.copyOf(errors)));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.chronik.log.checkpoint;
 
 import io.chronik.log.disk.CheckpointFile.Sync;
-import io.chronik.log.epoch.EpochHistory;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerEntry;
 import io.chronik.log.producer.ProducerSnapshot;
@@ -40,12 +40,15 @@ public final class CheckpointWriter {
             LogCheckpoint checkpoint,
             Optional<SegmentIndex> growing,
             Optional<ProducerSnapshot> producers,
-            EpochHistory epochs) {
+            LeaderEpochHistory epochs) {
         /// Of a log that ends at the offset of `producers`.
         public static Image of(
-                ProducerSnapshot producers, List<Segment> segments, List<DamagedRange> damage, EpochHistory epochs) {
+                ProducerSnapshot producers,
+                List<Segment> segments,
+                List<DamagedRange> damage,
+                LeaderEpochHistory epochs) {
             boolean keepsProducers = !producers.entries().isEmpty();
-            List<Segment.Facts> facts = segments.stream().map(Segment::facts).toList();
+            List<Segment.Metadata> facts = segments.stream().map(Segment::facts).toList();
             return new Image(
                     new LogCheckpoint(producers.offset(), keepsProducers, facts, damage),
                     segments.isEmpty()
@@ -102,13 +105,13 @@ public final class CheckpointWriter {
     private void writeFiles(Image image, Sync sync) throws IOException {
         writeGrowingIndex(image);
         if (image.producers.isPresent()) image.producers.get().write(files.disk(), files.directory(), sync);
-        SmallFiles.of(files).writeEpochs(image.epochs, sync);
+        OffsetCheckpoints.of(files).writeEpochs(image.epochs, sync);
         image.checkpoint.write(files.disk(), files.directory(), sync);
     }
 
     private void writeGrowingIndex(Image image) throws IOException {
         if (image.growing.isEmpty()) return;
-        Segment.Facts last = image.checkpoint.segments().getLast();
+        Segment.Metadata last = image.checkpoint.segments().getLast();
         files.indexes().files().write(last.baseOffset(), image.growing.get(), last.index());
     }
 
@@ -119,7 +122,10 @@ public final class CheckpointWriter {
         writtenPoint = -1;
         closedLogs.forget();
         for (String name : List.of(
-                LogCheckpoint.FILE, LogCheckpoint.UNSYNCED_FILE, ProducerSnapshot.FILE, SmallFiles.LEADER_EPOCHS)) {
+                LogCheckpoint.FILE,
+                LogCheckpoint.UNSYNCED_FILE,
+                ProducerSnapshot.FILE,
+                OffsetCheckpoints.LEADER_EPOCHS)) {
             files.disk().delete(files.directory().file(name));
         }
         files.directory().sync();

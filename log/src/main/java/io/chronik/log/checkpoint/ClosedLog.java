@@ -1,13 +1,13 @@
 package io.chronik.log.checkpoint;
 
-import io.chronik.log.epoch.EpochHistory;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ProducerEntry;
 import io.chronik.log.producer.ProducerEntry.Batch;
 import java.util.ArrayList;
 import java.util.List;
 
 /// What a log knew when it was closed: all below the recovery point, which was its end, is durable.
-public record ClosedLog(LogCheckpoint checkpoint, EpochHistory epochs, List<ProducerEntry> producers) {
+public record ClosedLog(LogCheckpoint checkpoint, LeaderEpochHistory epochs, List<ProducerEntry> producers) {
     private static final String EPOCH = "epoch";
     private static final String PRODUCER = "producer";
 
@@ -18,7 +18,7 @@ public record ClosedLog(LogCheckpoint checkpoint, EpochHistory epochs, List<Prod
     /// The first line is the checkpoint's; see [LogCheckpoint#lines()].
     List<String> lines() {
         List<String> lines = new ArrayList<>(checkpoint.lines());
-        for (EpochHistory.Start start : epochs.starts()) {
+        for (LeaderEpochHistory.Start start : epochs.starts()) {
             lines.add(EPOCH + " " + start.epoch() + " " + start.startOffset());
         }
         for (ProducerEntry producer : producers) lines.add(line(producer));
@@ -42,17 +42,18 @@ public record ClosedLog(LogCheckpoint checkpoint, EpochHistory epochs, List<Prod
 
     static ClosedLog parse(List<String> lines) {
         List<String> ofCheckpoint = new ArrayList<>();
-        List<EpochHistory.Start> epochs = new ArrayList<>();
+        List<LeaderEpochHistory.Start> epochs = new ArrayList<>();
         List<ProducerEntry> producers = new ArrayList<>();
         for (String line : lines) {
             String[] words = line.split(" ", -1);
             switch (words[0]) {
-                case EPOCH -> epochs.add(new EpochHistory.Start(Integer.parseInt(words[1]), Long.parseLong(words[2])));
+                case EPOCH ->
+                    epochs.add(new LeaderEpochHistory.Start(Integer.parseInt(words[1]), Long.parseLong(words[2])));
                 case PRODUCER -> producers.add(producer(words));
                 default -> ofCheckpoint.add(line);
             }
         }
-        return new ClosedLog(LogCheckpoint.parse(ofCheckpoint), new EpochHistory(epochs), producers);
+        return new ClosedLog(LogCheckpoint.parse(ofCheckpoint), new LeaderEpochHistory(epochs), producers);
     }
 
     private static ProducerEntry producer(String[] words) {

@@ -4,7 +4,7 @@ import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.segment.DamagedRange;
-import io.chronik.log.segment.Segment.Facts;
+import io.chronik.log.segment.Segment.Metadata;
 import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ import java.util.Optional;
 /// segment's facts reach up to the recovery point, not further. `producersKept` tells whether a producer snapshot
 /// belongs to it.
 public record LogCheckpoint(
-        long recoveryPoint, boolean producersKept, List<Facts> segments, List<DamagedRange> damage) {
+        long recoveryPoint, boolean producersKept, List<Metadata> segments, List<DamagedRange> damage) {
     public static final String FILE = "recovery-point-checkpoint";
 
     /// The one of a clean stop that [ClosedLogs] did not take. It is not synced: it must not put a durable one at risk.
@@ -39,12 +39,12 @@ public record LogCheckpoint(
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("recoveryPoint " + recoveryPoint + " " + producersKept);
-        for (Facts facts : segments) lines.add(line(facts));
+        for (Metadata facts : segments) lines.add(line(facts));
         for (DamagedRange range : damage) lines.add(line(range));
         return lines;
     }
 
-    public static String line(Facts facts) {
+    public static String line(Metadata facts) {
         SegmentIndex.Seal index = facts.index();
         return words(
                 "segment",
@@ -97,7 +97,7 @@ public record LogCheckpoint(
 
     public static LogCheckpoint parse(List<String> lines) {
         String[] head = lines.getFirst().split(" ", -1);
-        List<Facts> segments = new ArrayList<>();
+        List<Metadata> segments = new ArrayList<>();
         List<DamagedRange> damage = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             String[] words = line.split(" ", -1);
@@ -108,8 +108,8 @@ public record LogCheckpoint(
     }
 
     /// A directory that was written before may have no `untimedMs`, or no aborted transactions.
-    public static Facts facts(String[] words) {
-        return new Facts(
+    public static Metadata facts(String[] words) {
+        return new Metadata(
                 Long.parseLong(words[1]),
                 Integer.parseInt(words[2]),
                 Long.parseLong(words[3]),

@@ -1,16 +1,16 @@
 package io.chronik.log.cleaner;
 
 import io.chronik.log.checkpoint.LogCheckpoint;
-import io.chronik.log.checkpoint.SmallFiles;
+import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.CheckpointFile.Sync;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.epoch.EpochHistory;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.IndexFiles;
 import io.chronik.log.segment.LogFiles;
-import io.chronik.log.segment.Segment.Facts;
+import io.chronik.log.segment.Segment.Metadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.Optional;
 /// is decided, and whoever finds the list after a crash finishes it. Every step may be repeated.
 ///
 /// `sourcesEndOffset` is where the sources end; below `cleanEndOffset` every key is known to be the newest.
-public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourcesEndOffset, long cleanEndOffset) {
+public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long sourcesEndOffset, long cleanEndOffset) {
     public static final String FILE = "compaction-swap";
     private static final String CLEANED_SUFFIX = ".log.cleaned";
     private static final String REPLACED_SUFFIX = ".log.deleted";
@@ -33,7 +33,7 @@ public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourc
 
     /// Of what it puts in the place of the sources.
     public long sizeBytes() {
-        return outputs.stream().mapToLong(Facts::sizeBytes).sum();
+        return outputs.stream().mapToLong(Metadata::sizeBytes).sum();
     }
 
     static Path cleaned(PartitionDirectory directory, long baseOffset) {
@@ -50,7 +50,7 @@ public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourc
         lines.add("version 1");
         lines.add("ends " + sourcesEndOffset + " " + cleanEndOffset);
         for (long source : sources) lines.add("source " + source);
-        for (Facts facts : outputs) lines.add(LogCheckpoint.line(facts));
+        for (Metadata facts : outputs) lines.add(LogCheckpoint.line(facts));
         directory.sync();
         new CheckpointFile(disk, directory.file(FILE)).write(lines, Sync.BEFORE_RENAME);
         directory.sync();
@@ -61,7 +61,7 @@ public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourc
         if (lines.isEmpty()) return Optional.empty();
         String[] ends = lines.get().get(1).split(" ", -1);
         List<Long> sources = new ArrayList<>();
-        List<Facts> outputs = new ArrayList<>();
+        List<Metadata> outputs = new ArrayList<>();
         for (String line : lines.get().subList(2, lines.get().size())) {
             String[] words = line.split(" ", -1);
             if (words[0].equals("source")) sources.add(Long.parseLong(words[1]));
@@ -87,7 +87,7 @@ public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourc
                 if (hasOutput) disk.rename(cleaned, log);
             }
         }
-        for (Facts facts : outputs) new IndexFiles(disk, directory).takeCleaned(facts.baseOffset());
+        for (Metadata facts : outputs) new IndexFiles(disk, directory).takeCleaned(facts.baseOffset());
         directory.sync();
         return replaced;
     }
@@ -95,12 +95,12 @@ public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourc
     /// After [#apply]: writes what recovery should believe from now on, and then forgets the swap. `before` is the
     /// checkpoint that was there; `epochs` are those up to the end of the sources, which are rebuilt when they are
     /// empty.
-    public void finish(LogFiles files, Optional<LogCheckpoint> before, Optional<EpochHistory> epochs)
+    public void finish(LogFiles files, Optional<LogCheckpoint> before, Optional<LeaderEpochHistory> epochs)
             throws IOException {
-        SmallFiles smallFiles = SmallFiles.of(files);
+        OffsetCheckpoints smallFiles = OffsetCheckpoints.of(files);
         smallFiles.writeCleanEnd(cleanEndOffset);
         if (epochs.isPresent()) smallFiles.writeEpochs(epochs.get(), Sync.BEFORE_RENAME);
-        else files.disk().delete(files.directory().file(SmallFiles.LEADER_EPOCHS));
+        else files.disk().delete(files.directory().file(OffsetCheckpoints.LEADER_EPOCHS));
         checkpointAfter(before).write(files.disk(), files.directory(), Sync.BEFORE_RENAME);
         files.directory().sync();
         files.disk().delete(files.directory().file(FILE));
@@ -108,13 +108,13 @@ public record CompactionSwap(List<Long> sources, List<Facts> outputs, long sourc
 
     /// The outputs are durable, whatever the old checkpoint knew of the sources.
     private LogCheckpoint checkpointAfter(Optional<LogCheckpoint> before) {
-        List<Facts> segments = new ArrayList<>(outputs);
+        List<Metadata> segments = new ArrayList<>(outputs);
         long recoveryPoint = sourcesEndOffset;
         List<DamagedRange> damage = List.of();
         if (before.isPresent()) {
             recoveryPoint = Math.max(recoveryPoint, before.get().recoveryPoint());
             damage = before.get().damage();
-            for (Facts facts : before.get().segments()) {
+            for (Metadata facts : before.get().segments()) {
                 if (facts.baseOffset() >= sourcesEndOffset) segments.add(facts);
             }
         }

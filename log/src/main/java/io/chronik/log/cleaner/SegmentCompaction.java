@@ -10,7 +10,7 @@ import io.chronik.log.segment.BatchScanner;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
-import io.chronik.log.segment.Segment.Facts;
+import io.chronik.log.segment.Segment.Metadata;
 import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,7 +36,7 @@ public final class SegmentCompaction implements Compaction {
     private final KeyOffsets newest;
     private final TransactionSweep transactions;
     private final CompactionFilter filter;
-    private final List<Facts> outputs = new ArrayList<>();
+    private final List<Metadata> outputs = new ArrayList<>();
     private long cleanEndOffset;
 
     /// Written by the thread that runs it, read by the lane afterwards.
@@ -48,7 +48,7 @@ public final class SegmentCompaction implements Compaction {
             LogFiles files,
             LogView log,
             List<Segment> sources,
-            CompactionRule rule,
+            CompactionPolicy rule,
             Map<Long, Long> lastOffsetOfProducer) {
         this.files = files;
         this.sources = List.copyOf(sources);
@@ -223,11 +223,11 @@ public final class SegmentCompaction implements Compaction {
             pending.clear();
         }
 
-        Facts finish() throws IOException {
+        Metadata finish() throws IOException {
             flush();
             file.sync();
             segment.seal();
-            Facts facts = segment.facts();
+            Metadata facts = segment.facts();
             files.indexes().files().writeCleaned(segment.baseOffset(), index, facts.index());
             return facts;
         }

@@ -43,14 +43,14 @@ public record CheckpointFile(Disk disk, Path path) {
         disk.delete(temporary);
         try (Disk.DiskFile file = disk.open(temporary, true)) {
             file.write(content, 0);
-            if (sync == Sync.BEFORE_RENAME) FailedSync.check(file::sync);
+            if (sync == Sync.BEFORE_RENAME) FsyncFailure.check(file::sync);
         }
         disk.rename(temporary, path);
     }
 
     public void sync() throws IOException {
         try (Disk.DiskFile file = disk.open(path, false)) {
-            FailedSync.check(file::sync);
+            FsyncFailure.check(file::sync);
         }
     }
 

@@ -27,7 +27,7 @@ public final class DirectorySync {
         synchronized (this) {
             if (done >= mine) return;
             long covered = asked.get();
-            FailedSync.check(() -> disk.syncDirectory(directory));
+            FsyncFailure.check(() -> disk.syncDirectory(directory));
             done = covered;
         }
     }

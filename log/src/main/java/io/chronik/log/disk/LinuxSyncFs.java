@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /// `syncfs(2)` on the file system of one directory, with a flush of the device's cache behind it: ext4 without a
 /// journal writes inodes after its own flush. A write-back error that nobody has seen, also one from before this
-/// was opened, fails the call, whichever file of the file system it concerns: see [WriteBackReports]. Any thread, one
+/// was opened, fails the call, whichever file of the file system it concerns: see [SyncfsSupport]. Any thread, one
 /// at a time.
 final class LinuxSyncFs implements Disk.FileSystemSync {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxSyncFs.class);
@@ -44,7 +44,7 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
 
     private static Optional<String> whyNot(Path directory) throws IOException {
         if (!System.getProperty("os.name", "").equals("Linux")) return Optional.of("there is no syncfs");
-        return WriteBackReports.whyNot(System.getProperty("os.version", ""), MountTable.fileSystemOf(directory));
+        return SyncfsSupport.whyNot(System.getProperty("os.version", ""), MountTable.fileSystemOf(directory));
     }
 
     /// Said once, although several ask.

@@ -3,7 +3,7 @@ package io.chronik.log.file;
 import io.chronik.base.Invariant;
 import io.chronik.log.disk.DirectWrites;
 import io.chronik.log.disk.Disk.DiskFile;
-import io.chronik.log.disk.FailedSync;
+import io.chronik.log.disk.FsyncFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,7 +25,7 @@ public final class DirectTail implements DiskFile {
     private final DirectTails tails;
     private final TailLimits limits;
     private final DiskFile cached;
-    private final Reservation reservation;
+    private final Preallocation reservation;
     private final TailMemory.Window window;
 
     private boolean holds = true;
@@ -43,7 +43,7 @@ public final class DirectTail implements DiskFile {
             DirectTails tails,
             TailLimits limits,
             DiskFile cached,
-            Reservation reservation,
+            Preallocation reservation,
             TailMemory.Window window,
             long end) {
         this.tails = tails;
@@ -128,7 +128,7 @@ public final class DirectTail implements DiskFile {
         try {
             tails.spill(this);
             return cached.channel();
-        } catch (FailedSync told) {
+        } catch (FsyncFailure told) {
             return Optional.empty();
         }
     }
@@ -139,7 +139,7 @@ public final class DirectTail implements DiskFile {
     }
 
     /// The file has what is below `position` when this returns. Other tails are likely to be asked next, and go along.
-    void writeOutTo(long position) throws FailedSync {
+    void writeOutTo(long position) throws FsyncFailure {
         if (unwrittenBelow(position) > 0) tails.writeOutAll();
     }
 

@@ -4,8 +4,8 @@ import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectWrites;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
-import io.chronik.log.disk.DiskRoom;
-import io.chronik.log.disk.FailedSync;
+import io.chronik.log.disk.DiskSpace;
+import io.chronik.log.disk.FsyncFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ public final class DirectTails implements AutoCloseable {
 
     private final Disk disk;
     private final Path directory;
-    private final DiskRoom room;
+    private final DiskSpace room;
     private final TailLimits limits;
     private final BackgroundExecutor background;
     private final AtomicReference<Throwable> failure;
@@ -43,18 +43,18 @@ public final class DirectTails implements AutoCloseable {
 
     private final AtomicBoolean writeOutScheduled = new AtomicBoolean();
     /// From the first tail on.
-    private @Nullable Means means;
+    private @Nullable Resources means;
 
     private boolean givenUp;
     private boolean sweepScheduled;
 
-    private record Means(DirectWrites writes, TailMemory memory) {}
+    private record Resources(DirectWrites writes, TailMemory memory) {}
 
     /// `failure` and `onSyncFailed` are those of [LogServices].
     public DirectTails(
             Disk disk,
             Path directory,
-            DiskRoom room,
+            DiskSpace room,
             TailLimits limits,
             BackgroundExecutor background,
             AtomicReference<Throwable> failure,
@@ -73,7 +73,7 @@ public final class DirectTails implements AutoCloseable {
         return new DirectTails(
                 disk,
                 directory,
-                DiskRoom.all(disk, directory),
+                DiskSpace.all(disk, directory),
                 TailLimits.of(0),
                 background,
                 new AtomicReference<>(),
@@ -89,14 +89,14 @@ public final class DirectTails implements AutoCloseable {
     /// Gives a tail to `file`, which has none, if one can be had. It is durable up to `durableTo`. For the log's owner.
     public synchronized void begin(SegmentFile file, long durableTo, long sizeBytes) {
         if (givenUp || files.size() >= limits.maxTails() || !room.isAmple()) return;
-        Means found = means();
+        Resources found = means();
         if (found == null) return;
         TailMemory.Window window = found.memory.windowAt(limits.blockOf(durableTo));
         if (!window.growTo(sizeBytes)) return;
         try {
             file.beginTail(cached -> {
                 fill(window, cached, sizeBytes);
-                Reservation reservation = new Reservation(found.writes, room, limits, file.path(), sizeBytes);
+                Preallocation reservation = new Preallocation(found.writes, room, limits, file.path(), sizeBytes);
                 return new DirectTail(this, limits, cached, reservation, window, sizeBytes);
             });
             files.add(file);
@@ -113,11 +113,11 @@ public final class DirectTails implements AutoCloseable {
         for (ByteBuffer piece : window.pieces(at, sizeBytes)) at += cached.read(piece, at);
     }
 
-    private @Nullable Means means() {
+    private @Nullable Resources means() {
         if (means != null) return means;
         try {
             DirectWrites writes = disk.directWrites(directory);
-            means = new Means(writes, new TailMemory(writes, limits));
+            means = new Resources(writes, new TailMemory(writes, limits));
         } catch (IOException e) {
             giveUp(e);
         }
@@ -144,13 +144,13 @@ public final class DirectTails implements AutoCloseable {
             try {
                 writeOutAll();
                 writeOutScheduled.set(false);
-            } catch (FailedSync told) {
+            } catch (FsyncFailure told) {
                 // Nothing is written any more.
             }
         });
     }
 
-    void writeOutAll() throws FailedSync {
+    void writeOutAll() throws FsyncFailure {
         List<DirectTail> all = new ArrayList<>();
         for (SegmentFile file : files) {
             DirectTail tail = file.tail();
@@ -161,8 +161,8 @@ public final class DirectTails implements AutoCloseable {
 
     /// Their files have all that they held at the call. Where that fails it goes through the page cache, and the sync
     /// tells whether it has arrived.
-    synchronized void writeOut(List<DirectTail> some) throws FailedSync {
-        Means found = Objects.requireNonNull(means);
+    synchronized void writeOut(List<DirectTail> some) throws FsyncFailure {
+        Resources found = Objects.requireNonNull(means);
         List<DirectWrites.Write> writes = new ArrayList<>(some.size());
         for (DirectTail tail : some) {
             DirectWrites.Write write = tail.beginWrite(found.memory.spareBlock(writes.size()));
@@ -178,17 +178,17 @@ public final class DirectTails implements AutoCloseable {
     }
 
     /// From now on `tail` is in the page cache.
-    void spill(DirectTail tail) throws FailedSync {
+    void spill(DirectTail tail) throws FsyncFailure {
         if (!tail.holds()) return;
         synchronized (this) {
             orFail(tail::spill);
         }
     }
 
-    private void orFail(FailedSync.Sync step) throws FailedSync {
+    private void orFail(FsyncFailure.Sync step) throws FsyncFailure {
         try {
-            FailedSync.check(step);
-        } catch (FailedSync e) {
+            FsyncFailure.check(step);
+        } catch (FsyncFailure e) {
             failure.compareAndSet(null, e);
             onSyncFailed.accept(e);
             throw e;
@@ -208,7 +208,7 @@ public final class DirectTails implements AutoCloseable {
                 orFail(() -> file.sync(failure));
                 files.remove(file);
             });
-        } catch (FailedSync told) {
+        } catch (FsyncFailure told) {
             // It goes on showing what it holds.
         }
     }

@@ -3,7 +3,7 @@ package io.chronik.log.file;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.FailedSync;
+import io.chronik.log.disk.FsyncFailure;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -116,7 +116,7 @@ public final class PartitionDirectory {
         try {
             complete();
             if (!durable) checkpoint().sync();
-            FailedSync.check(() -> disk.syncDirectory(path));
+            FsyncFailure.check(() -> disk.syncDirectory(path));
             if (!durable) parent.sync();
             durable = true;
         } catch (IOException e) {

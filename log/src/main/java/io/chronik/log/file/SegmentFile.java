@@ -2,7 +2,7 @@ package io.chronik.log.file;
 
 import io.chronik.base.Invariant;
 import io.chronik.log.disk.Disk.DiskFile;
-import io.chronik.log.disk.FailedSync;
+import io.chronik.log.disk.FsyncFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ public final class SegmentFile {
 
     private static void sync(DiskFile open, AtomicReference<Throwable> failure) throws IOException {
         try {
-            FailedSync.check(open::sync);
+            FsyncFailure.check(open::sync);
         } catch (IOException | RuntimeException e) {
             failure.compareAndSet(null, e);
             throw e;
@@ -117,7 +117,7 @@ public final class SegmentFile {
     }
 
     interface TailEnder {
-        void end(DirectTail tail) throws FailedSync;
+        void end(DirectTail tail) throws FsyncFailure;
     }
 
     /// For the log's owner. Who has acquired the file before knows of no byte that the tail is going to hold.
@@ -132,7 +132,7 @@ public final class SegmentFile {
     }
 
     /// There is none when this returns, whoever has ended it.
-    void endTail(TailEnder ender) throws FailedSync {
+    void endTail(TailEnder ender) throws FsyncFailure {
         synchronized (endingTail) {
             DirectTail held = tail;
             if (held == null) return;

@@ -26,13 +26,13 @@ public final class ClientAppend {
     public static AppendDecision decide(
             ByteBuffer records, LogSettings settings, ProducerStates producers, boolean allKnown, long nowMs) {
         return decide(() -> switch (BatchValidator.validate(records, settings, nowMs)) {
-            case BatchValidator.Verdict.Refused(Rejected answer) -> new AppendDecision.Answer(answer);
+            case BatchValidator.Verdict.Invalid(Rejected answer) -> new AppendDecision.Skip(answer);
             case BatchValidator.Verdict.Accepted(ByteBuffer batch, long logAppendTimeMs) -> {
                 int at = batch.position();
                 Optional<AppendResult> answer = BatchHeader.hasProducerId(batch, at)
                         ? producers.check(batch, at, settings.message().stampsAppendTime(), allKnown)
                         : Optional.empty();
-                yield answer.<AppendDecision>map(AppendDecision.Answer::new)
+                yield answer.<AppendDecision>map(AppendDecision.Skip::new)
                         .orElseGet(() -> new AppendDecision.Write(batch, logAppendTimeMs));
             }
         });
@@ -45,7 +45,7 @@ public final class ClientAppend {
             return firstHalf.get();
         } catch (Throwable unforeseen) {
             LOG.atError().setCause(unforeseen).log("a batch was refused because looking at it failed");
-            return new AppendDecision.Answer(new Rejected(
+            return new AppendDecision.Skip(new Rejected(
                     Errors.UNKNOWN_SERVER_ERROR, "the batch was not appended, looking at it failed: " + unforeseen));
         }
     }

@@ -32,6 +32,6 @@ public final class CoordinatorAppend {
     }
 
     private static AppendDecision rejected(Rejected why) {
-        return new AppendDecision.Answer(why);
+        return new AppendDecision.Skip(why);
     }
 }

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class ProducerStates {
     private final int limit;
     private final Map<Long, ProducerEntry> entries = new ConcurrentHashMap<>(1);
-    private final EarlierProducers earlier = new EarlierProducers();
-    private final Undecided undecided = new Undecided();
-    private final Admissions admissions = new Admissions();
-    private final TurnedAway turnedAway = new TurnedAway();
+    private final RecentProducerSnapshots earlier = new RecentProducerSnapshots();
+    private final UnstableTransactions undecided = new UnstableTransactions();
+    private final VerifiedTransactions admissions = new VerifiedTransactions();
+    private final RejectedBatches turnedAway = new RejectedBatches();
     private boolean admitsFormer;
     /// Null while nothing counts them.
     private @Nullable ProducerMemory memory;
@@ -125,7 +125,7 @@ public final class ProducerStates {
     }
 
     /// See [PartitionLog#onTurnedAway].
-    public void onTurnedAway(ByteBuffer buffer, int at) {
+    public void onRetriableRejection(ByteBuffer buffer, int at) {
         if (BatchHeader.hasProducerId(buffer, at) && !BatchHeader.isControl(buffer, at)) turnedAway.add(buffer, at);
     }
 
@@ -153,7 +153,7 @@ public final class ProducerStates {
     public AppendDecision decide(EndMarker marker, int transactionVersion, long offset, long nowMs) {
         Optional<Rejected> refused = check(marker, transactionVersion);
         return refused.isPresent()
-                ? new AppendDecision.Answer(refused.get())
+                ? new AppendDecision.Skip(refused.get())
                 : new AppendDecision.Write(marker.batch(began(marker, offset), nowMs), RecordBatch.NO_TIMESTAMP);
     }
 
@@ -187,8 +187,8 @@ public final class ProducerStates {
         return new EndMarker.Began(entry.open().firstOffset(), undecided.firstOffsetBeside(entry.open(), offset + 1));
     }
 
-    public StableEnd stableEnd(long startOffset, long highWatermark) {
-        return undecided.stableEnd(startOffset, highWatermark);
+    public LastStableOffset lastStableOffset(long startOffset, long highWatermark) {
+        return undecided.lastStableOffset(startOffset, highWatermark);
     }
 
     // ---- What the log has ----

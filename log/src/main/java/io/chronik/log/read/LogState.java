@@ -2,7 +2,7 @@ package io.chronik.log.read;
 
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
-import io.chronik.log.epoch.EpochHistory;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.UnreadPages;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.producer.ProducerStates;
@@ -33,7 +33,7 @@ public record LogState(
         long startOffset,
         long endOffset,
         long durableEndOffset,
-        EpochHistory epochs,
+        LeaderEpochHistory epochs,
         long generation,
         long layout,
         long writtenBytes)
@@ -106,9 +106,9 @@ public record LogState(
     }
 
     /// Where it ends, as those know who make it durable.
-    public DurableMark.Reached reached() {
+    public DurableMark.Position reached() {
         long base = segments.isEmpty() ? -1 : segments.getLast().baseOffset();
-        return new DurableMark.Reached(generation, base, tail.endPosition, writtenBytes);
+        return new DurableMark.Position(generation, base, tail.endPosition, writtenBytes);
     }
 
     /// The last segment that begins at or below `offset`; 0 when all begin above it.
@@ -150,11 +150,11 @@ public record LogState(
         return lookUp(limitOffset, TimeLookup::maxTimestamp);
     }
 
-    private interface Question {
+    private interface Query {
         Optional<TimestampAndOffset> ask(TimeLookup lookup) throws IOException;
     }
 
-    private Optional<TimestampAndOffset> lookUp(long limitOffset, Question question) {
+    private Optional<TimestampAndOffset> lookUp(long limitOffset, Query question) {
         try {
             return question.ask(new TimeLookup(this, Math.min(limitOffset, endOffset)));
         } catch (NoSuchFileException replacedMeanwhile) {

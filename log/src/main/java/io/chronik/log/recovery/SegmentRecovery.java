@@ -6,11 +6,11 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.segment.BatchScanner;
-import io.chronik.log.segment.Damage;
 import io.chronik.log.segment.DamagedRange;
+import io.chronik.log.segment.DamagedRanges;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
-import io.chronik.log.segment.Segment.Facts;
+import io.chronik.log.segment.Segment.Metadata;
 import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,9 +30,9 @@ final class SegmentRecovery {
 
     private final LogFiles files;
     private final Disk disk;
-    private final Damage damage;
+    private final DamagedRanges damage;
     private final LogSettings settings;
-    private final LastKnown known;
+    private final CheckpointedState known;
     private final Optional<LogCheckpoint> checkpoint;
     private final long startOffset;
     private final boolean foundDurable;
@@ -59,7 +59,12 @@ final class SegmentRecovery {
     private long scannedBytes;
 
     SegmentRecovery(
-            LogFiles files, LogSettings settings, LastKnown known, long startOffset, boolean foundDurable, long nowMs) {
+            LogFiles files,
+            LogSettings settings,
+            CheckpointedState known,
+            long startOffset,
+            boolean foundDurable,
+            long nowMs) {
         this.files = files;
         this.disk = files.disk();
         this.damage = files.damage();
@@ -98,7 +103,7 @@ final class SegmentRecovery {
 
     private long firstKnown() {
         if (checkpoint.isEmpty()) return startOffset;
-        for (Facts facts : checkpoint.get().segments()) {
+        for (Metadata facts : checkpoint.get().segments()) {
             if (facts.nextOffset() > startOffset) return facts.baseOffset();
         }
         return Math.max(startOffset, checkpoint.get().recoveryPoint());
@@ -108,7 +113,7 @@ final class SegmentRecovery {
         boolean neverCheckpointed = checkpoint.isEmpty() && !known.hasCheckpointFile();
         for (int i = 0; i < bases.size(); i++) {
             long base = bases.get(i);
-            Optional<Facts> facts = checkpoint.flatMap(before -> factsOf(before, base));
+            Optional<Metadata> facts = checkpoint.flatMap(before -> factsOf(before, base));
             boolean beyondCheckpoint =
                     checkpoint.isPresent() && base >= checkpoint.get().recoveryPoint();
             // A damaged checkpoint was there once: gaps in the older segments are damage rather than lost writes.
@@ -129,7 +134,7 @@ final class SegmentRecovery {
         }
     }
 
-    private static Optional<Facts> factsOf(LogCheckpoint checkpoint, long base) {
+    private static Optional<Metadata> factsOf(LogCheckpoint checkpoint, long base) {
         return checkpoint.segments().stream()
                 .filter(facts -> facts.baseOffset() == base)
                 .findFirst();
@@ -154,14 +159,14 @@ final class SegmentRecovery {
         return true;
     }
 
-    private boolean believes(Facts facts, LogCheckpoint checkpoint) throws IOException {
+    private boolean believes(Metadata facts, LogCheckpoint checkpoint) throws IOException {
         long size = disk.size(files.directory().file(facts.baseOffset(), PartitionDirectory.LOG_SUFFIX));
         boolean mayHaveGrown = facts.equals(checkpoint.segments().getLast());
         return mayHaveGrown ? size >= facts.sizeBytes() : size == facts.sizeBytes();
     }
 
     /// A segment that the checkpoint knows; what was appended behind the recovery point is checked.
-    private boolean open(Facts facts, LogCheckpoint checkpoint, boolean last) throws IOException {
+    private boolean open(Metadata facts, LogCheckpoint checkpoint, boolean last) throws IOException {
         Segment segment = Segment.of(facts, files.segmentFile(facts.baseOffset()));
         if (!segment.isEmpty() && segment.newestMs() < 0) segment.onUntimed(modifiedMs(segment));
         segments.add(segment);
@@ -175,7 +180,7 @@ final class SegmentRecovery {
     }
 
     /// A segment that the checkpoint does not know, or knows differently: all of it is checked.
-    private boolean scan(long base, Optional<Facts> facts, boolean mayBeUnsynced, boolean last) throws IOException {
+    private boolean scan(long base, Optional<Metadata> facts, boolean mayBeUnsynced, boolean last) throws IOException {
         Segment segment = new Segment(base, files.segmentFile(base), nowMs);
         segment.open(new SegmentIndex(base));
         segments.add(segment);

@@ -47,7 +47,7 @@ public final class Segment {
     private @Nullable VerifiedParts verified;
 
     /// What a checkpoint tells about a segment up to some batch boundary.
-    public record Facts(
+    public record Metadata(
             long baseOffset,
             int sizeBytes,
             long nextOffset,
@@ -68,7 +68,7 @@ public final class Segment {
     }
 
     /// One that was there before, as far as `facts` go.
-    public static Segment of(Facts facts, SegmentFile file) {
+    public static Segment of(Metadata facts, SegmentFile file) {
         Segment segment = new Segment(facts.baseOffset, file, facts.createdMs);
         segment.sizeBytes = facts.sizeBytes;
         segment.nextOffset = facts.nextOffset;
@@ -218,11 +218,11 @@ public final class Segment {
         nextOffset = offset;
     }
 
-    public Facts facts() {
+    public Metadata facts() {
         SegmentIndex growing = index;
         SegmentIndex.Seal seal = growing == null ? indexSeal : growing.seal();
         if (seal == null) throw new IllegalStateException("no index: " + baseOffset);
-        return new Facts(
+        return new Metadata(
                 baseOffset,
                 sizeBytes,
                 nextOffset,

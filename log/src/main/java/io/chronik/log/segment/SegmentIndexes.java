@@ -13,10 +13,10 @@ public final class SegmentIndexes {
 
     private final IndexCache cache;
     private final IndexFiles files;
-    private final Damage damage;
+    private final DamagedRanges damage;
     private volatile int indexIntervalBytes;
 
-    public SegmentIndexes(IndexCache cache, IndexFiles files, Damage damage, int indexIntervalBytes) {
+    public SegmentIndexes(IndexCache cache, IndexFiles files, DamagedRanges damage, int indexIntervalBytes) {
         this.cache = cache;
         this.files = files;
         this.damage = damage;

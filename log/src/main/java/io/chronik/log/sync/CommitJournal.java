@@ -157,7 +157,7 @@ public final class CommitJournal implements AutoCloseable {
         nextSequence = lastSequence + 1;
         session = sessionIds.getAsLong();
         file = disk.openUncached(path());
-        buffer = ByteBuffer.allocateDirect(2 * JournalRound.PAGE_BYTES).alignedSlice(JournalRound.PAGE_BYTES);
+        buffer = ByteBuffer.allocateDirect(2 * JournalRecord.PAGE_BYTES).alignedSlice(JournalRecord.PAGE_BYTES);
         writeReset();
         state = State.READY;
         if (disk.size(path()) == 2L * halfBytes) return;
@@ -173,7 +173,7 @@ public final class CommitJournal implements AutoCloseable {
     public synchronized List<SyncTask> sync(List<SyncTask> tasks) throws IOException {
         long bytes = 0;
         for (SyncTask task : tasks) bytes += task.bytes();
-        long size = JournalRound.sizeBytes(tasks.size(), bytes);
+        long size = JournalRecord.sizeBytes(tasks.size(), bytes);
         if (size > MAX_ROUND_BYTES || tasks.size() > JournalHalf.MAX_SEGMENTS || !makeRoom((int) size, tasks))
             return tasks;
         // Not when the file is opened: a start after a crash would wait for it.
@@ -230,10 +230,10 @@ public final class CommitJournal implements AutoCloseable {
     private void writeRound(List<JournalPart> parts) throws IOException {
         Throwable earlier = failure.get();
         if (earlier != null) throw new IOException("an earlier sync of this directory failed", earlier);
-        JournalRound.begin(buffer, session, nextSequence, neededFrom(), parts.size());
-        for (JournalPart part : parts) JournalRound.add(buffer, part);
+        JournalRecord.begin(buffer, session, nextSequence, neededFrom(), parts.size());
+        for (JournalPart part : parts) JournalRecord.add(buffer, part);
         for (JournalPart part : parts) part.segment().file().readUnsynced(part.from(), part.to(), buffer);
-        JournalRound.finish(buffer);
+        JournalRecord.finish(buffer);
         writeBuffer();
         for (JournalPart part : parts) {
             halves[active].unsynced.put(part.segment(), part.to());
@@ -329,11 +329,11 @@ public final class CommitJournal implements AutoCloseable {
     }
 
     private void writeReset() throws IOException {
-        if (halves[active].usedBytes + JournalRound.PAGE_BYTES > halfBytes) turn();
+        if (halves[active].usedBytes + JournalRecord.PAGE_BYTES > halfBytes) turn();
         halves[active].neededFrom = nextSequence;
         try {
-            JournalRound.begin(buffer, session, nextSequence, nextSequence, 0);
-            JournalRound.finish(buffer);
+            JournalRecord.begin(buffer, session, nextSequence, nextSequence, 0);
+            JournalRecord.finish(buffer);
             writeBuffer();
         } catch (IOException | RuntimeException e) {
             failure.compareAndSet(null, e);

@@ -27,6 +27,6 @@ public interface DiskSyncer extends AutoCloseable {
         void onSyncFailed(Throwable cause);
 
         /// After each round, for metrics: how many partitions and bytes shared it, and how long it took.
-        default void onRound(int clients, long bytes, long durationNs) {}
+        default void onGroupCommit(int clients, long bytes, long durationNs) {}
     }
 }

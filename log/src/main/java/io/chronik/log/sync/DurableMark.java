@@ -5,7 +5,7 @@ package io.chronik.log.sync;
 public final class DurableMark {
     private static final long NEVER = -1;
 
-    private volatile Reached reached;
+    private volatile Position reached;
 
     /// The log's own: what was reached before a truncation is void.
     private volatile long generation;
@@ -15,19 +15,19 @@ public final class DurableMark {
 
     /// Everything up to `position` of the segment at `segmentBase`, and all segments before it. `writtenBytes` is what
     /// the log had written in its life by then.
-    public record Reached(long generation, long segmentBase, int position, long writtenBytes) {}
+    public record Position(long generation, long segmentBase, int position, long writtenBytes) {}
 
-    public DurableMark(Reached recovered) {
+    public DurableMark(Position recovered) {
         reached = recovered;
         generation = recovered.generation;
     }
 
     /// Durable are all bytes that the log had written by `further`; an older one changes nothing.
-    public synchronized void advance(Reached further) {
+    public synchronized void advance(Position further) {
         if (further.writtenBytes >= reached.writtenBytes) reached = further;
     }
 
-    public Reached reached() {
+    public Position reached() {
         return reached;
     }
 

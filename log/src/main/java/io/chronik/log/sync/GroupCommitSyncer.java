@@ -1,6 +1,6 @@
 package io.chronik.log.sync;
 
-import io.chronik.log.disk.ShortTurns;
+import io.chronik.log.disk.ShortTimeSlice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,17 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The syncer of one log directory: one thread that takes everybody who asked, makes them durable in one
-/// [SyncRound], and tells them. Who asks while a round runs is in the next one. Clients are compared by identity,
+/// [SyncStrategy], and tells them. Who asks while a round runs is in the next one. Clients are compared by identity,
 /// that is, they do not define `equals`. The queue holds each client at most once, so partitions bound it.
 ///
 /// The first failed round is the last: nothing of it or after it is reported durable.
 public final class GroupCommitSyncer implements DiskSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitSyncer.class);
 
-    /// Asking for [ShortTurns] takes some tens of milliseconds, which no start shall wait for.
+    /// Asking for [ShortTimeSlice] takes some tens of milliseconds, which no start shall wait for.
     private static final int ROUNDS_UNTIL_BUSY = 1_000;
 
-    private final SyncRound round;
+    private final SyncStrategy round;
     private final Listener listener;
     private final Thread thread;
     private final Set<Client> waiting = ConcurrentHashMap.newKeySet();
@@ -36,7 +36,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
     private volatile boolean failed;
     private long rounds;
 
-    public GroupCommitSyncer(SyncRound round, ThreadFactory threadFactory, Listener listener) {
+    public GroupCommitSyncer(SyncStrategy round, ThreadFactory threadFactory, Listener listener) {
         this.round = round;
         this.listener = listener;
         this.thread = threadFactory.newThread(this::run);
@@ -78,8 +78,8 @@ public final class GroupCommitSyncer implements DiskSyncer {
             }
             round.sync(tasks);
             for (int i = 0; i < clients.size(); i++) clients.get(i).onSynced(tasks.get(i));
-            listener.onRound(clients.size(), bytes, System.nanoTime() - beginNs);
-            if (++rounds == ROUNDS_UNTIL_BUSY) ShortTurns.ask();
+            listener.onGroupCommit(clients.size(), bytes, System.nanoTime() - beginNs);
+            if (++rounds == ROUNDS_UNTIL_BUSY) ShortTimeSlice.ask();
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
         }

@@ -3,7 +3,7 @@ package io.chronik.log.sync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.PartitionDirectory;
-import io.chronik.log.sync.JournalRound.Entry;
+import io.chronik.log.sync.JournalRecord.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ public final class JournalReplay {
     private long windowAt;
 
     /// A whole round, and where it begins.
-    private record Found(long at, JournalRound round) {}
+    private record Found(long at, JournalRecord round) {}
 
     private record Target(Uuid topicId, int partition, long segmentBase) {
         Path fileIn(Path partitions) {
@@ -133,12 +133,12 @@ public final class JournalReplay {
     /// Ascending by sequence.
     private List<Found> rounds() throws IOException {
         List<Found> rounds = new ArrayList<>();
-        for (long at = 0; at <= sizeBytes - JournalRound.PAGE_BYTES; ) {
-            int claimed = JournalRound.claimedBytes(bytesAt(at, JournalRound.PAGE_BYTES));
+        for (long at = 0; at <= sizeBytes - JournalRecord.PAGE_BYTES; ) {
+            int claimed = JournalRecord.claimedBytes(bytesAt(at, JournalRecord.PAGE_BYTES));
             boolean possible = claimed > 0 && at + claimed <= sizeBytes && claimed <= window.capacity();
-            Optional<JournalRound> round = possible ? JournalRound.parse(bytesAt(at, claimed)) : Optional.empty();
+            Optional<JournalRecord> round = possible ? JournalRecord.parse(bytesAt(at, claimed)) : Optional.empty();
             if (round.isPresent()) rounds.add(new Found(at, round.get()));
-            at += round.isPresent() ? claimed : JournalRound.PAGE_BYTES;
+            at += round.isPresent() ? claimed : JournalRecord.PAGE_BYTES;
         }
         rounds.sort(Comparator.comparingLong(found -> found.round.sequence()));
         return rounds;
@@ -158,7 +158,7 @@ public final class JournalReplay {
     /// may be overwritten already.
     private static List<Found> needed(List<Found> rounds) {
         if (rounds.isEmpty()) return rounds;
-        JournalRound newest = rounds.getLast().round;
+        JournalRecord newest = rounds.getLast().round;
         List<Found> needed = rounds.stream()
                 .filter(found -> found.round.session() == newest.session())
                 .filter(found -> found.round.sequence() >= newest.neededFrom())

@@ -33,7 +33,7 @@ class OddBatchesTest {
     private static AppendResult.Rejected refusal(ByteBuffer batch, LogSettings settings) {
         return switch (BatchValidator.validate(batch, settings, NOW_MS)) {
             case Verdict.Accepted _ -> new AppendResult.Rejected(Errors.NONE, "");
-            case Verdict.Refused(AppendResult.Rejected answer) -> answer;
+            case Verdict.Invalid(AppendResult.Rejected answer) -> answer;
         };
     }
 

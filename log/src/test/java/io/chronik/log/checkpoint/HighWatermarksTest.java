@@ -97,7 +97,7 @@ class HighWatermarksTest {
 
         // When
         FileLogStore next = open();
-        boolean there = next.isThere(TestLogs.ID);
+        boolean there = next.exists(TestLogs.ID);
         PartitionLog reopened = log(next);
 
         // Then

@@ -124,7 +124,7 @@ class CompactedTransactionsTest {
     }
 
     private Map<String, String> committed() throws IOException {
-        long end = log.stableEnd(log.view().endOffset()).offset();
+        long end = log.lastStableOffset(log.view().endOffset()).offset();
         Map<String, String> table =
                 table(CommittedReader.read(log.view(), log.view().startOffset(), end, 1 << 20));
         table.remove("fill");
@@ -213,7 +213,8 @@ class CompactedTransactionsTest {
         log = logs.open(SETTINGS);
 
         // Then
-        assertThat(log.stableEnd(log.view().endOffset()).blockedSinceMs()).isEqualTo(-1);
+        assertThat(log.lastStableOffset(log.view().endOffset()).blockedSinceMs())
+                .isEqualTo(-1);
     }
 
     @Test
@@ -268,7 +269,7 @@ class CompactedTransactionsTest {
             for (int round = 0; round < 12; round++) {
                 for (int i = 0; i < 25; i++) write();
                 TestLogs.sync(log);
-                long touchable = log.stableEnd(log.view().endOffset()).offset();
+                long touchable = log.lastStableOffset(log.view().endOffset()).offset();
                 for (int i = random.nextInt(4); i > 0; i--) compact();
                 check(touchable);
                 if (random.nextInt(3) == 0) reopen();
@@ -325,7 +326,7 @@ class CompactedTransactionsTest {
             String where = "seed " + seed + ", end " + view.endOffset();
             assertThat(TransactionHistory.of(view).open().keySet()).as(where).isEqualTo(fates.keySet());
             Map<String, String> expected = new TreeMap<>();
-            long stableEnd = log.stableEnd(view.endOffset()).offset();
+            long stableEnd = log.lastStableOffset(view.endOffset()).offset();
             written.forEach((offset, one) -> {
                 if (offset >= stableEnd || !one.committed.contains(true)) return;
                 if (one.value == null) expected.remove(one.key);

@@ -202,7 +202,7 @@ class UntimedRecordsTest {
 
     private PartitionDirectory directory() throws IOException {
         return new PartitionDirectory(
-                disk, new DirectorySync(disk, logs.directory().getParent()), TestLogs.ID);
+                disk, new DirectorySync(disk, logs.directory().resolveSibling("")), TestLogs.ID);
     }
 
     /// As a stop would write it.

@@ -13,7 +13,7 @@ import io.chronik.log.TestSettings;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.config.LogStoreOptions;
-import io.chronik.log.disk.FailedSync;
+import io.chronik.log.disk.FsyncFailure;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
@@ -182,7 +182,7 @@ class DirectTailsTest {
         append(log, 1000);
         fail(Set.of(Operation.WRITE_DIRECTLY, Operation.WRITE));
 
-        assertThatThrownBy(() -> TestLogs.sync(log)).isInstanceOf(FailedSync.class);
+        assertThatThrownBy(() -> TestLogs.sync(log)).isInstanceOf(FsyncFailure.class);
 
         assertThat(logs.syncFailures).isNotEmpty();
         assertThat(log.view().durableEndOffset()).isEqualTo(1);

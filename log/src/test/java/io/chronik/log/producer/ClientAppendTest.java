@@ -53,7 +53,7 @@ class ClientAppendTest {
 
             assertThat(decision)
                     .isInstanceOfSatisfying(
-                            AppendDecision.Answer.class,
+                            AppendDecision.Skip.class,
                             answer -> assertThat(((Rejected) answer.result()).error())
                                     .isEqualTo(Errors.UNKNOWN_SERVER_ERROR));
         }

@@ -59,7 +59,7 @@ class TransactionChecksTest {
     }
 
     private long stableEnd(long highWatermark) {
-        return log.stableEnd(highWatermark).offset();
+        return log.lastStableOffset(highWatermark).offset();
     }
 
     // ---- What may be written ----
@@ -265,11 +265,11 @@ class TransactionChecksTest {
         write(log, 1);
 
         // Then
-        assertThat(log.stableEnd(5)).isEqualTo(new StableEnd(1, 2000));
+        assertThat(log.lastStableOffset(5)).isEqualTo(new LastStableOffset(1, 2000));
         one.commit(log, 4000);
-        assertThat(log.stableEnd(6)).isEqualTo(new StableEnd(2, 2500));
+        assertThat(log.lastStableOffset(6)).isEqualTo(new LastStableOffset(2, 2500));
         other.abort(log, 4000);
-        assertThat(log.stableEnd(7)).isEqualTo(new StableEnd(7, -1));
+        assertThat(log.lastStableOffset(7)).isEqualTo(new LastStableOffset(7, -1));
     }
 
     @Test
@@ -301,7 +301,7 @@ class TransactionChecksTest {
         log.advanceStartOffset(4);
 
         // Then
-        assertThat(log.stableEnd(5)).isEqualTo(new StableEnd(4, 2000));
+        assertThat(log.lastStableOffset(5)).isEqualTo(new LastStableOffset(4, 2000));
     }
 
     @Test

@@ -209,7 +209,7 @@ class TransactionsTest {
         LogView view = log.view();
         long start = view.startOffset();
         long end = view.endOffset();
-        long stableEnd = log.stableEnd(end).offset();
+        long stableEnd = log.lastStableOffset(end).offset();
         assertThat(stableEnd).as("last stable offset, seed %d", seed).isEqualTo(expected.lastStableOffset(start, end));
         assertThat(open(view)).as("open transactions, seed %d", seed).isEqualTo(expected.open());
         // What can be read ends with a whole batch.

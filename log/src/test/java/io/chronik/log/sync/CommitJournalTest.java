@@ -182,9 +182,9 @@ class CommitJournalTest {
         append(open.get(1), "second");
         journal(open.get(1));
         byte[] journal = disk.content(DATA.resolve(CommitJournal.FILE));
-        int firstRound = JournalRound.PAGE_BYTES;
-        assertThat(JournalRound.claimedBytes(ByteBuffer.wrap(journal, firstRound, JournalRound.PAGE_BYTES)))
-                .isEqualTo(JournalRound.PAGE_BYTES);
+        int firstRound = JournalRecord.PAGE_BYTES;
+        assertThat(JournalRecord.claimedBytes(ByteBuffer.wrap(journal, firstRound, JournalRecord.PAGE_BYTES)))
+                .isEqualTo(JournalRecord.PAGE_BYTES);
 
         // When
         disk.corrupt(DATA.resolve(CommitJournal.FILE), firstRound + 200, 1);

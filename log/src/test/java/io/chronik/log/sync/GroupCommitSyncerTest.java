@@ -20,7 +20,7 @@ class GroupCommitSyncerTest {
     private volatile boolean failing;
 
     private final GroupCommitSyncer syncer = new GroupCommitSyncer(
-            new ParallelSyncRound(3, Thread.ofPlatform().daemon().factory()),
+            new ParallelSync(3, Thread.ofPlatform().daemon().factory()),
             Thread.ofPlatform().daemon().factory(),
             new DiskSyncer.Listener() {
                 @Override
@@ -29,7 +29,7 @@ class GroupCommitSyncerTest {
                 }
 
                 @Override
-                public void onRound(int clients, long bytes, long durationNs) {
+                public void onGroupCommit(int clients, long bytes, long durationNs) {
                     rounds.add(clients);
                 }
             });

@@ -86,14 +86,14 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
 
     /// A write of the coordinator of a leader epoch.
     private interface Write {
-        Partition.CoordinatorAppend to(Partition partition, int leaderEpoch);
+        Partition.CoordinatorAppendResult to(Partition partition, int leaderEpoch);
     }
 
     private long append(TopicPartition id, Write write) {
         Watch coordinator = watches.get(id);
         if (coordinator == null) throw notLeader(id);
         Partition partition = coordinator.partition;
-        CompletableFuture<Partition.CoordinatorAppend> appended = new CompletableFuture<>();
+        CompletableFuture<Partition.CoordinatorAppendResult> appended = new CompletableFuture<>();
         partition.lane().execute(() -> {
             try {
                 appended.complete(write.to(partition, coordinator.leaderEpoch));
@@ -103,9 +103,9 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
             }
         });
         return switch (appended.join()) {
-            case Partition.CoordinatorAppend.Appended(long endOffset) -> endOffset;
-            case Partition.CoordinatorAppend.NotLeader _ -> throw notLeader(id);
-            case Partition.CoordinatorAppend.Failed(var error, var message) -> throw error.exception(message);
+            case Partition.CoordinatorAppendResult.Appended(long endOffset) -> endOffset;
+            case Partition.CoordinatorAppendResult.NotLeader _ -> throw notLeader(id);
+            case Partition.CoordinatorAppendResult.Failed(var error, var message) -> throw error.exception(message);
         };
     }
 

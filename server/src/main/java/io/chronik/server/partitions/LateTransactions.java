@@ -1,7 +1,7 @@
 package io.chronik.server.partitions;
 
 import io.chronik.log.producer.ActiveProducer;
-import io.chronik.log.producer.StableEnd;
+import io.chronik.log.producer.LastStableOffset;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
@@ -37,12 +37,12 @@ public final class LateTransactions {
     }
 
     /// How long readers wait for the transaction at `end`; 0 when there is none. Any thread.
-    public long ageMs(StableEnd end) {
+    public long ageMs(LastStableOffset end) {
         return end.isBlocked() ? Math.max(0, clock.nowMs() - end.blockedSinceMs()) : 0;
     }
 
     /// Any thread.
-    public boolean isLate(StableEnd end) {
+    public boolean isLate(LastStableOffset end) {
         return ageMs(end) > longestMs + PATIENCE_MS;
     }
 
@@ -54,14 +54,14 @@ public final class LateTransactions {
         }
         Set<TopicIdPartition> news = news(led.entrySet().stream()
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, each -> each.getValue().stableEnd())));
+                        Map.Entry::getKey, each -> each.getValue().lso())));
         led.forEach((partition, view) -> {
             if (news.contains(partition)) tell(partition, view);
         });
     }
 
     /// The partitions whose end is held back by a late transaction that was not among them the last time.
-    Set<TopicIdPartition> news(Map<TopicIdPartition, StableEnd> ends) {
+    Set<TopicIdPartition> news(Map<TopicIdPartition, LastStableOffset> ends) {
         Map<TopicIdPartition, Long> late = new HashMap<>();
         ends.forEach((partition, end) -> {
             if (isLate(end)) late.put(partition, end.offset());
@@ -85,7 +85,7 @@ public final class LateTransactions {
                 .addKeyValue("partition", partition)
                 .addKeyValue("producerId", producer.producerId())
                 .addKeyValue("offset", producer.transactionStart())
-                .addKeyValue("since", Instant.ofEpochMilli(view.stableEnd().blockedSinceMs()))
+                .addKeyValue("since", Instant.ofEpochMilli(view.lso().blockedSinceMs()))
                 .addKeyValue("remedy", "chronik transactions abort --hanging " + place)
                 .log("A transaction is open for longer than any may be, and readers of committed records wait for it");
     }

@@ -51,14 +51,14 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private final WallClock wallClock;
     private final TopicSettingsSource settings;
     private final Map<TopicIdPartition, Partition> partitions = new ConcurrentHashMap<>();
-    private final Roles roles = new Roles();
-    private final PartitionUpkeep upkeep;
-    private final ReplicaOpening opening;
+    private final RoleAssigner roles = new RoleAssigner();
+    private final PartitionMaintenance maintenance;
+    private final ReplicaOpener opening;
     /// Completes when every image told so far has been carried out.
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
-    private final GivenUpReplicas givenUp;
-    private final FormerTopics formerTopics = new FormerTopics();
+    private final OfflineReplicas givenUp;
+    private final DeletedTopicNames formerTopics = new DeletedTopicNames();
 
     /// Without memory limits.
     public PartitionRegistry(
@@ -90,14 +90,14 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         this.workers = workers;
         this.wallClock = wallClock;
         this.settings = settings;
-        this.givenUp = new GivenUpReplicas(
+        this.givenUp = new OfflineReplicas(
                 nodeId, store, wallClock, new OfThisNode(), lanes.apply("replicas that are given up"));
-        this.opening = new ReplicaOpening(nodeId, store, lanes, wallClock, peers, maxLagMs, givenUp, memory);
-        this.upkeep = new PartitionUpkeep(store, all(), memory.apply(MemoryKind.PRODUCERS));
+        this.opening = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, givenUp, memory);
+        this.maintenance = new PartitionMaintenance(store, all(), memory.apply(MemoryKind.PRODUCERS));
     }
 
-    public PartitionUpkeep upkeep() {
-        return upkeep;
+    public PartitionMaintenance maintenance() {
+        return maintenance;
     }
 
     public Optional<Partition> find(TopicIdPartition id) {
@@ -238,7 +238,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private void open(Uuid topicId, List<Integer> indexes) {
         TopicImage topic = latest.topic(topicId).orElse(null);
         if (topic == null) return;
-        ReplicaOpening.Settings topicSettings = settings(topic.name());
+        ReplicaOpener.Settings topicSettings = settings(topic.name());
         for (int index : indexes) {
             TopicIdPartition id = new TopicIdPartition(topicId, index, topic.name());
             if (partitions.containsKey(id) || !isHere(id)) continue;
@@ -273,15 +273,15 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         return assigned(id).isPresent();
     }
 
-    private ReplicaOpening.Settings settings(String topic) {
-        return new ReplicaOpening.Settings(
+    private ReplicaOpener.Settings settings(String topic) {
+        return new ReplicaOpener.Settings(
                 settings.logSettings(latest, topic), settings.minInSyncReplicas(latest, topic));
     }
 
     private void configure(Uuid topicId) {
         TopicImage topic = latest.topic(topicId).orElse(null);
         if (topic == null) return;
-        ReplicaOpening.Settings changed = settings(topic.name());
+        ReplicaOpener.Settings changed = settings(topic.name());
         for (int index = 0; index < topic.partitions().size(); index++) {
             Partition partition = partitions.get(new TopicIdPartition(topicId, index, topic.name()));
             if (partition == null) continue;
@@ -292,7 +292,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     /// Completes when the replica's files are gone, or stay because the disk refuses.
     private CompletableFuture<Void> delete(Partition partition) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        PartitionUpkeep.onLane(
+        PartitionMaintenance.onLane(
                 partition,
                 "the files of a replica that is not wanted stay behind; the next start sets them aside",
                 () -> {
@@ -322,13 +322,13 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     /// that could not be read; on the calling thread, a background one. Often: followers can not read from such a
     /// leader, and leave the in-sync set when they are behind for too long. The last one in sync goes on, with the
     /// files that it has open.
-    public void giveUpLost() {
+    public void checkForLostReplicas() {
         givenUp.tryUnreadable();
         givenUp.lookAt(partitions.values());
     }
 
     /// What is done with a replica's log when it is given up.
-    private final class OfThisNode implements GivenUpReplicas.Registry {
+    private final class OfThisNode implements OfflineReplicas.Registry {
         @Override
         public Optional<PartitionImage> assigned(TopicIdPartition id) {
             return PartitionRegistry.this.assigned(id);
@@ -359,7 +359,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         @Override
         public CompletableFuture<Void> close(Partition partition) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            PartitionUpkeep.onLane(partition, "a lost replica's log did not close cleanly", partition::close);
+            PartitionMaintenance.onLane(partition, "a lost replica's log did not close cleanly", partition::close);
             partition.lane().execute(() -> done.complete(null));
             return done;
         }
@@ -405,7 +405,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                 }
             }));
         }
-        upkeep.writeHighWatermarks();
+        maintenance.writeHighWatermarks();
         return allOf(closing).thenRun(partitions::clear);
     }
 }

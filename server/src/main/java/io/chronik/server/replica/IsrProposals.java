@@ -1,8 +1,8 @@
 package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
-import io.chronik.replication.IsrAnswer;
 import io.chronik.replication.IsrProposal;
+import io.chronik.replication.IsrProposalResult;
 import io.chronik.replication.Partition;
 import io.chronik.server.controller.ControllerChannel;
 import java.util.ArrayDeque;
@@ -37,7 +37,7 @@ public final class IsrProposals {
     private static final int PAUSE_MS = 100;
 
     /// `inSync`: how many were, when this was proposed.
-    private record Asked(Partition partition, IsrProposal proposal, int inSync) {}
+    private record Pending(Partition partition, IsrProposal proposal, int inSync) {}
 
     private final int self;
     private final LongSupplier nodeEpoch;
@@ -46,7 +46,7 @@ public final class IsrProposals {
     private final ReplicationMeter meter;
 
     /// Bounded by the partitions led here: each has one proposal at a time.
-    private final Queue<Asked> queue = new ArrayDeque<>();
+    private final Queue<Pending> queue = new ArrayDeque<>();
 
     private boolean gathering;
     private boolean underWay;
@@ -65,7 +65,7 @@ public final class IsrProposals {
     public void propose(Partition partition, IsrProposal proposal) {
         int inSync = partition.view().assignment().isr().size();
         lane.execute(() -> {
-            queue.add(new Asked(partition, proposal, inSync));
+            queue.add(new Pending(partition, proposal, inSync));
             gather();
         });
     }
@@ -84,7 +84,7 @@ public final class IsrProposals {
     }
 
     private void send() {
-        Map<ReplicaKey, Asked> asked = takeBatch();
+        Map<ReplicaKey, Pending> asked = takeBatch();
         underWay = true;
         AlterPartitionRequest.Builder request = new AlterPartitionRequest.Builder(new AlterPartitionRequestData()
                 .setBrokerId(self)
@@ -96,18 +96,18 @@ public final class IsrProposals {
     }
 
     /// At most one proposal of a partition: a second one, of a later leader epoch, goes into the next request.
-    private Map<ReplicaKey, Asked> takeBatch() {
-        Map<ReplicaKey, Asked> batch = new LinkedHashMap<>();
-        List<Asked> later = new ArrayList<>();
+    private Map<ReplicaKey, Pending> takeBatch() {
+        Map<ReplicaKey, Pending> batch = new LinkedHashMap<>();
+        List<Pending> later = new ArrayList<>();
         while (!queue.isEmpty() && batch.size() < MAX_PARTITIONS) {
-            Asked next = queue.remove();
+            Pending next = queue.remove();
             if (batch.putIfAbsent(ReplicaKey.of(next.partition.id()), next) != null) later.add(next);
         }
         queue.addAll(later);
         return batch;
     }
 
-    private List<TopicData> topics(Map<ReplicaKey, Asked> batch) {
+    private List<TopicData> topics(Map<ReplicaKey, Pending> batch) {
         Map<Uuid, TopicData> topics = new LinkedHashMap<>();
         batch.forEach((key, asked) -> topics.computeIfAbsent(key.topicId(), id -> new TopicData().setTopicId(id))
                 .partitions()
@@ -129,7 +129,7 @@ public final class IsrProposals {
     }
 
     private void onAnswer(
-            Map<ReplicaKey, Asked> batch, @Nullable AlterPartitionResponse response, @Nullable Throwable failure) {
+            Map<ReplicaKey, Pending> batch, @Nullable AlterPartitionResponse response, @Nullable Throwable failure) {
         underWay = false;
         if (response == null) {
             LOG.atWarn()
@@ -139,22 +139,22 @@ public final class IsrProposals {
         } else {
             for (AlterPartitionResponseData.TopicData topic : response.data().topics()) {
                 for (AlterPartitionResponseData.PartitionData answer : topic.partitions()) {
-                    Asked asked = batch.remove(new ReplicaKey(topic.topicId(), answer.partitionIndex()));
+                    Pending asked = batch.remove(new ReplicaKey(topic.topicId(), answer.partitionIndex()));
                     if (asked != null) onAnswer(asked, answer);
                 }
             }
         }
-        for (Asked asked : batch.values()) tellLater(asked, new IsrAnswer.Unknown());
+        for (Pending asked : batch.values()) tellLater(asked, new IsrProposalResult.Unknown());
         gather();
     }
 
-    private void onAnswer(Asked asked, AlterPartitionResponseData.PartitionData answer) {
+    private void onAnswer(Pending asked, AlterPartitionResponseData.PartitionData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (error == Errors.NONE) {
             int proposed = asked.proposal.isr().size();
             if (proposed < asked.inSync) meter.onIsrShrunk();
             if (proposed > asked.inSync) meter.onIsrExpanded();
-            tell(asked, new IsrAnswer.Committed(answer.partitionEpoch()));
+            tell(asked, new IsrProposalResult.Committed(answer.partitionEpoch()));
             return;
         }
         // Ordinary for as many partitions as there are, when a node or a leadership goes: that is told once, elsewhere.
@@ -163,7 +163,7 @@ public final class IsrProposals {
                 .addKeyValue("isr", asked.proposal.isr())
                 .addKeyValue("error", error)
                 .log("the controller did not take a proposed in-sync set");
-        tellLater(asked, isCertain(error) ? new IsrAnswer.Refused(error) : new IsrAnswer.Unknown());
+        tellLater(asked, isCertain(error) ? new IsrProposalResult.Rejected(error) : new IsrProposalResult.Unknown());
     }
 
     /// The channel may have sent a request twice, and then the answer is to the second. Where the epochs do not fit,
@@ -173,11 +173,11 @@ public final class IsrProposals {
         return error == Errors.INELIGIBLE_REPLICA || error == Errors.INVALID_REQUEST;
     }
 
-    private void tellLater(Asked asked, IsrAnswer answer) {
+    private void tellLater(Pending asked, IsrProposalResult answer) {
         lane.after(PAUSE_MS, () -> tell(asked, answer));
     }
 
-    private static void tell(Asked asked, IsrAnswer answer) {
-        asked.partition.lane().execute(() -> asked.partition.onIsrAnswer(asked.proposal, answer));
+    private static void tell(Pending asked, IsrProposalResult answer) {
+        asked.partition.lane().execute(() -> asked.partition.onIsrProposalResult(asked.proposal, answer));
     }
 }

@@ -27,7 +27,7 @@ final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
     }
 
     static ReplicaFetchRequest of(
-            OpenQuestions.Sent sent,
+            PendingFetches.Sent sent,
             ReplicaState follower,
             int sessionId,
             int sessionEpoch,
@@ -43,9 +43,9 @@ final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
                 .setForgottenTopicsData(forgotten(sent.forgotten())));
     }
 
-    private static List<FetchTopic> topics(List<OpenQuestions.Question> asked, int partitionBytes) {
+    private static List<FetchTopic> topics(List<PendingFetches.Fetch> asked, int partitionBytes) {
         Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
-        for (OpenQuestions.Question question : asked) {
+        for (PendingFetches.Fetch question : asked) {
             ReplicaKey key = question.key();
             var point = question.point();
             topics.computeIfAbsent(key.topicId(), id -> new FetchTopic().setTopicId(id))

@@ -2,7 +2,7 @@ package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
 import io.chronik.replication.FetchPoint;
-import io.chronik.replication.Fetched;
+import io.chronik.replication.FetchResult;
 import io.chronik.replication.Partition;
 import io.chronik.server.peer.PeerConnection;
 import io.chronik.server.peer.PeerConnection.PeerResponse;
@@ -40,10 +40,10 @@ final class ReplicaFetcher {
     private final ReplicaFetchSettings settings;
     private final ReplicationMeter meter;
     private final ReplicationThrottle throttle;
-    private final OpenQuestions questions = new OpenQuestions();
+    private final PendingFetches questions = new PendingFetches();
     /// What is on its way to this lane goes into the same request.
-    private final Errand news;
-    private final Errand release;
+    private final CoalescedTask news;
+    private final CoalescedTask release;
     private int sessionId = FetchMetadata.INVALID_SESSION_ID;
     private int sessionEpoch = FetchMetadata.INITIAL_EPOCH;
 
@@ -71,14 +71,14 @@ final class ReplicaFetcher {
         this.settings = settings;
         this.meter = meter;
         this.throttle = throttle;
-        this.news = new Errand(lane, this::sendNews);
-        this.release = new Errand(lane, this::releaseHeld);
+        this.news = new CoalescedTask(lane, this::sendNews);
+        this.release = new CoalescedTask(lane, this::releaseHeld);
     }
 
     /// Any thread, as all that is not private.
     void ask(Partition partition, FetchPoint point) {
         lane.execute(() -> {
-            OpenQuestions.Question question = new OpenQuestions.Question(partition, point);
+            PendingFetches.Fetch question = new PendingFetches.Fetch(partition, point);
             if (isHeld(question)) questions.hold(question);
             else questions.ask(question);
             releaseHeldLater();
@@ -86,11 +86,11 @@ final class ReplicaFetcher {
         });
     }
 
-    private boolean isHeld(OpenQuestions.Question question) {
+    private boolean isHeld(PendingFetches.Fetch question) {
         return throttle.holds(question.key(), lane.nowMs()) && !isInSync(question);
     }
 
-    private boolean isInSync(OpenQuestions.Question question) {
+    private boolean isInSync(PendingFetches.Fetch question) {
         return question.partition().view().assignment().isr().contains(self);
     }
 
@@ -170,13 +170,13 @@ final class ReplicaFetcher {
     }
 
     /// The partition may append on this thread before this returns, or later: the frame waits for it.
-    private void pass(OpenQuestions.Question question, PartitionData data, SharedFrame frame) {
+    private void pass(PendingFetches.Fetch question, PartitionData data, SharedFrame frame) {
         meter.onFetched(question.key(), data.highWatermark() - question.point().fetchOffset());
         if (!isInSync(question)) {
             int bytes = data.records() == null ? 0 : data.records().sizeInBytes();
             throttle.onCopied(question.key(), bytes, lane.nowMs());
         }
-        Fetched fetched = LeaderAnswer.of(question.point(), data);
+        FetchResult fetched = LeaderResponses.of(question.point(), data);
         Partition partition = question.partition();
         frame.hold();
         partition.lane().execute(() -> {

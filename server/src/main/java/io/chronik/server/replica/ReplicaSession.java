@@ -36,14 +36,14 @@ final class ReplicaSession {
     /// How often a follower that has everything says so again to its partitions: it counts as caught up since.
     private final long refreshMs;
 
-    private final Map<ReplicaKey, Watched> watched = new HashMap<>();
+    private final Map<ReplicaKey, WatchedPartition> watched = new HashMap<>();
     private final ReplicationThrottle throttle;
-    private final ReadyAnswers ready;
+    private final ReadyFetches ready;
     /// What is on its way to this lane goes into the same answer.
-    private final Errand answer;
-    private final Errand deadline;
-    private final Errand news;
-    private final Errand release;
+    private final CoalescedTask answer;
+    private final CoalescedTask deadline;
+    private final CoalescedTask news;
+    private final CoalescedTask release;
     private int nextEpoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
     private @Nullable Waiting waiting;
     private boolean newsDue;
@@ -68,11 +68,11 @@ final class ReplicaSession {
         this.lane = lane;
         this.refreshMs = refreshMs;
         this.throttle = throttle;
-        this.ready = new ReadyAnswers(throttle);
-        this.answer = new Errand(lane, this::answerIfDue);
-        this.deadline = new Errand(lane, this::onDeadline);
-        this.news = new Errand(lane, this::onNewsDue);
-        this.release = new Errand(lane, this::releaseHeld);
+        this.ready = new ReadyFetches(throttle);
+        this.answer = new CoalescedTask(lane, this::answerIfDue);
+        this.deadline = new CoalescedTask(lane, this::onDeadline);
+        this.news = new CoalescedTask(lane, this::onNewsDue);
+        this.release = new CoalescedTask(lane, this::releaseHeld);
         this.refreshedMs = lane.nowMs();
     }
 
@@ -101,7 +101,7 @@ final class ReplicaSession {
         });
     }
 
-    private static void unwatch(Watched entry) {
+    private static void unwatch(WatchedPartition entry) {
         entry.current = null;
         entry.partition().lane().execute(entry::stop);
     }
@@ -143,7 +143,7 @@ final class ReplicaSession {
 
     private void forget(ReplicaKey key) {
         ready.forget(key);
-        Watched entry = watched.remove(key);
+        WatchedPartition entry = watched.remove(key);
         if (entry != null) unwatch(entry);
     }
 
@@ -156,14 +156,14 @@ final class ReplicaSession {
                 ready.decide(key, FetchResponse.partitionResponse(asked.partition(), error));
             }
             case PartitionLookup.Found.Local(var partition) -> {
-                Watched entry = watched.get(key);
+                WatchedPartition entry = watched.get(key);
                 if (entry == null || entry.partition() != partition) {
                     forget(key);
-                    entry = new Watched(key, partition, this::onSomething);
+                    entry = new WatchedPartition(key, partition, this::onSomething);
                     watched.put(key, entry);
                 }
-                Question question = new Question(entry, replica, nodeEpoch, asked);
-                Watched checked = entry;
+                PartitionFetch question = new PartitionFetch(entry, replica, nodeEpoch, asked);
+                WatchedPartition checked = entry;
                 checked.current = question;
                 partition.lane().execute(() -> {
                     FollowerCheck check = checked.check(question);
@@ -173,7 +173,7 @@ final class ReplicaSession {
         }
     }
 
-    private void onChecked(Question question, FollowerCheck check) {
+    private void onChecked(PartitionFetch question, FollowerCheck check) {
         if (question.watched.current != question) return;
         if (check instanceof FollowerCheck.Serve(PartitionView view)) {
             onNow(question, view);
@@ -185,11 +185,11 @@ final class ReplicaSession {
     }
 
     /// On the partition's lane.
-    private void onSomething(Question question, PartitionView view) {
+    private void onSomething(PartitionFetch question, PartitionView view) {
         lane.execute(() -> onNow(question, view));
     }
 
-    private void onNow(Question question, PartitionView view) {
+    private void onNow(PartitionFetch question, PartitionView view) {
         if (question.watched.current != question) return;
         if (question.isDue(view)) {
             boolean catchesUp = view.leading() && !view.assignment().isr().contains(replica);
@@ -233,7 +233,7 @@ final class ReplicaSession {
     }
 
     private void releaseHeld() {
-        for (Question question : ready.takeHeld()) {
+        for (PartitionFetch question : ready.takeHeld()) {
             onNow(question, question.watched.partition().view());
         }
         releaseHeldLater();
@@ -247,7 +247,7 @@ final class ReplicaSession {
         long nowMs = lane.nowMs();
         if (nowMs - refreshedMs < refreshMs) return;
         refreshedMs = nowMs;
-        for (Watched entry : watched.values()) {
+        for (WatchedPartition entry : watched.values()) {
             if (entry.current != null) entry.partition().lane().execute(entry::refresh);
         }
     }

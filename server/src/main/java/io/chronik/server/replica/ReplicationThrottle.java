@@ -20,7 +20,7 @@ public final class ReplicationThrottle {
 
     private volatile long bytesPerSecond = UNLIMITED;
     private final LongConsumer meter;
-    private @Nullable ByteAllowance allowance;
+    private @Nullable ByteRateLimiter allowance;
 
     /// Of one topic.
     record Partitions(boolean all, Set<Integer> some) {
@@ -73,7 +73,7 @@ public final class ReplicationThrottle {
 
     /// After which time those who are held should ask again.
     synchronized long pauseMs(long nowMs) {
-        ByteAllowance own = allowance(nowMs);
+        ByteRateLimiter own = allowance(nowMs);
         return Math.clamp(own.usedUpForMs(nowMs), 1, ASK_AGAIN_MS);
     }
 
@@ -85,9 +85,9 @@ public final class ReplicationThrottle {
         allowance(nowMs).take(bytes, nowMs);
     }
 
-    private ByteAllowance allowance(long nowMs) {
-        ByteAllowance own = allowance;
-        if (own == null) own = allowance = new ByteAllowance(bytesPerSecond, nowMs);
+    private ByteRateLimiter allowance(long nowMs) {
+        ByteRateLimiter own = allowance;
+        if (own == null) own = allowance = new ByteRateLimiter(bytesPerSecond, nowMs);
         own.setRate(bytesPerSecond, nowMs);
         return own;
     }

@@ -1,6 +1,6 @@
 package io.chronik.server.wiring;
 
-import io.chronik.log.producer.StableEnd;
+import io.chronik.log.producer.LastStableOffset;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
@@ -151,7 +151,7 @@ public final class NodeMetricsSource implements MetricsSource {
     }
 
     private static Undecided undecided(LateTransactions late, PartitionView view) {
-        StableEnd end = view.stableEnd();
+        LastStableOffset end = view.lso();
         return new Undecided(view.highWatermark() - end.offset(), late.ageMs(end), late.isLate(end));
     }
 

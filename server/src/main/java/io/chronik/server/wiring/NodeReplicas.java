@@ -5,8 +5,8 @@ import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.partitions.LateTransactions;
+import io.chronik.server.partitions.PartitionMaintenance;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.partitions.PartitionUpkeep;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicaFetchSettings;
 import io.chronik.server.replica.ReplicaFetchers;
@@ -68,16 +68,16 @@ public record NodeReplicas(
     public void tend(NodeResources ground) {
         NodeConfig config = ground.config();
         Lanes strands = ground.strands();
-        PartitionUpkeep upkeep = registry.upkeep();
+        PartitionMaintenance upkeep = registry.maintenance();
         strands.every(config.storage().retentionCheckMs(), upkeep::deleteOldSegments);
         strands.every(HIGH_WATERMARKS_MS, upkeep::writeHighWatermarks);
         strands.every(config.cluster().replication().lagTimeMaxMs() / 2, upkeep::checkIsrs);
-        strands.every(LOST_REPLICAS_MS, registry::giveUpLost);
+        strands.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
         strands.every(COMPACTION_CHECK_MS, upkeep::compact);
         strands.every(IDLE_PRODUCERS_MS, upkeep::forgetIdleProducers);
-        strands.every(LATE_TRANSACTIONS_MS, () -> upkeep.tellLate(late));
+        strands.every(LATE_TRANSACTIONS_MS, () -> upkeep.logLateTransactions(late));
         strands.every(
                 QUARANTINE_CHECK_MS,
-                () -> ground.store().deleteOldQuarantine(ground.clock().believedMs()));
+                () -> ground.store().deleteOldQuarantine(ground.clock().retentionNowMs()));
     }
 }

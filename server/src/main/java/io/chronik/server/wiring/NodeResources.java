@@ -89,7 +89,7 @@ public record NodeResources(
         }
 
         @Override
-        public void onRound(int clients, long bytes, long durationNs) {
+        public void onGroupCommit(int clients, long bytes, long durationNs) {
             metrics.onSyncRound(clients, bytes, durationNs);
         }
     }

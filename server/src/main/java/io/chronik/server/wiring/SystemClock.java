@@ -1,12 +1,12 @@
 package io.chronik.server.wiring;
 
-import io.chronik.replication.BelievedTime;
+import io.chronik.replication.RetentionClock;
 import io.chronik.replication.WallClock;
 import java.util.concurrent.TimeUnit;
 
 /// The clock of this machine. Any thread.
 final class SystemClock implements WallClock {
-    private final BelievedTime believed = new BelievedTime(System.currentTimeMillis(), steadyMs());
+    private final RetentionClock believed = new RetentionClock(System.currentTimeMillis(), steadyMs());
 
     @Override
     public long nowMs() {
@@ -14,7 +14,7 @@ final class SystemClock implements WallClock {
     }
 
     @Override
-    public synchronized long believedMs() {
+    public synchronized long retentionNowMs() {
         return believed.at(System.currentTimeMillis(), steadyMs());
     }
 

@@ -64,7 +64,7 @@ class CoordinatorElectionsTest {
             }
 
             @Override
-            public void onRound(int clients, long bytes, long durationNs) {}
+            public void onGroupCommit(int clients, long bytes, long durationNs) {}
         });
     }
 
@@ -101,11 +101,11 @@ class CoordinatorElectionsTest {
 
     private void append(Partition partition) {
         partition.lane().execute(() -> {
-            Partition.CoordinatorAppend appended = partition.appendAsCoordinator(
+            Partition.CoordinatorAppendResult appended = partition.appendAsCoordinator(
                     MemoryRecords.withRecords(
                             Compression.NONE, new SimpleRecord("k".getBytes(UTF_8), "v".getBytes(UTF_8))),
                     partition.view().leaderEpoch());
-            assertThat(appended).isInstanceOf(Partition.CoordinatorAppend.Appended.class);
+            assertThat(appended).isInstanceOf(Partition.CoordinatorAppendResult.Appended.class);
         });
         time.settle();
     }

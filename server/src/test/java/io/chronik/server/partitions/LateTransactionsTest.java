@@ -2,7 +2,7 @@ package io.chronik.server.partitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.log.producer.StableEnd;
+import io.chronik.log.producer.LastStableOffset;
 import java.util.Map;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -17,22 +17,22 @@ class LateTransactionsTest {
     private long nowMs = 5_000_000;
     private final LateTransactions late = new LateTransactions(LONGEST_MS, () -> nowMs);
 
-    private StableEnd openFor(long ageMs, long offset) {
-        return new StableEnd(offset, nowMs - ageMs);
+    private LastStableOffset openFor(long ageMs, long offset) {
+        return new LastStableOffset(offset, nowMs - ageMs);
     }
 
     @Test
     void transactionIsLateWhenItsCoordinatorShouldHaveEndedIt() {
         assertThat(late.isLate(openFor(LATE_MS, 7))).isTrue();
         assertThat(late.isLate(openFor(LATE_MS - 1, 7))).isFalse();
-        assertThat(late.isLate(new StableEnd(7, -1))).isFalse();
-        assertThat(late.ageMs(new StableEnd(7, -1))).isZero();
+        assertThat(late.isLate(new LastStableOffset(7, -1))).isFalse();
+        assertThat(late.ageMs(new LastStableOffset(7, -1))).isZero();
     }
 
     @Test
     void eachLateTransactionIsNewsOnce() {
         // Given
-        StableEnd first = openFor(LATE_MS, 7);
+        LastStableOffset first = openFor(LATE_MS, 7);
         assertThat(late.news(Map.of(ORDERS, first, AUDIT, openFor(10, 3)))).containsExactly(ORDERS);
 
         // When it is still there

@@ -93,7 +93,7 @@ class LostReplicasTest {
         }
 
         @Override
-        public void onRound(int clients, long bytes, long durationNs) {}
+        public void onGroupCommit(int clients, long bytes, long durationNs) {}
 
         @Override
         public void close() {
@@ -140,7 +140,7 @@ class LostReplicasTest {
 
     /// The node stops, and starts with the image of before.
     private void restart(boolean clean) {
-        life.registry.upkeep().writeHighWatermarks();
+        life.registry.maintenance().writeHighWatermarks();
         life.close();
         try {
             if (!clean) Files.deleteIfExists(dataDir.resolve("closed-logs"));
@@ -315,7 +315,7 @@ class LostReplicasTest {
         deleteDirectory(FIRST);
 
         // When
-        life.registry.giveUpLost();
+        life.registry.checkForLostReplicas();
         await().until(() -> !reports.isEmpty());
         Optional<Partition> whileItCounts = life.registry.find(FIRST);
         leaveIsr(2, List.of(2));
@@ -334,7 +334,7 @@ class LostReplicasTest {
         deleteDirectory(FIRST);
 
         // When
-        life.registry.giveUpLost();
+        life.registry.checkForLostReplicas();
         life.registry.settled().join();
 
         // Then
@@ -368,17 +368,17 @@ class LostReplicasTest {
         restart(true);
         CompletableFuture<Void> noneCounts = report();
         await().until(() -> !reports.isEmpty());
-        life.registry.giveUpLost();
+        life.registry.checkForLostReplicas();
         life.registry.settled().join();
         boolean early = noneCounts.isDone();
         leaveIsr(2, List.of(2));
         noneCounts.get(20, TimeUnit.SECONDS);
-        life.registry.giveUpLost();
+        life.registry.checkForLostReplicas();
         life.registry.settled().join();
         long whileUnreadable = end(FIRST);
         int offline = life.registry.offlineCount();
         readable(FIRST);
-        life.registry.giveUpLost();
+        life.registry.checkForLostReplicas();
         life.registry.settled().join();
 
         // Then
@@ -417,7 +417,7 @@ class LostReplicasTest {
         life.registry.settled().join();
         int offline = life.registry.offlineCount();
         readable(FIRST);
-        life.registry.giveUpLost();
+        life.registry.checkForLostReplicas();
         life.registry.settled().join();
 
         // Then

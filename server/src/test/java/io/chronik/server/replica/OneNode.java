@@ -128,7 +128,7 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
     }
 
     @Override
-    public void onRound(int clients, long bytes, long durationNs) {}
+    public void onGroupCommit(int clients, long bytes, long durationNs) {}
 
     @Override
     public void close() {

@@ -135,7 +135,7 @@ final class ReplicaCluster implements AutoCloseable {
         }
 
         @Override
-        public void onRound(int clients, long bytes, long durationNs) {}
+        public void onGroupCommit(int clients, long bytes, long durationNs) {}
     }
 
     Node node(int id) {

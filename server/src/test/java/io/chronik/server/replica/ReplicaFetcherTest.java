@@ -260,12 +260,12 @@ class ReplicaFetcherTest {
     @Test
     void anAnswerBelongsToWhatTheLeaderHadHeardWhenItMadeIt() {
         // Given
-        OpenQuestions questions = new OpenQuestions();
+        PendingFetches questions = new PendingFetches();
         Partition partition = node.follower(0, 1);
         ReplicaKey key = ReplicaKey.of(partition.id());
-        questions.ask(new OpenQuestions.Question(partition, point(1, 0)));
+        questions.ask(new PendingFetches.Fetch(partition, point(1, 0)));
         questions.send();
-        questions.ask(new OpenQuestions.Question(partition, point(2, 5)));
+        questions.ask(new PendingFetches.Fetch(partition, point(2, 5)));
         questions.send();
 
         // When

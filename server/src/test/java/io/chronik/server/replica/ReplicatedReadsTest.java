@@ -7,7 +7,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.replication.Fetched;
+import io.chronik.replication.FetchResult;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.AdvertisedAddress;
@@ -155,7 +155,9 @@ class ReplicatedReadsTest {
 
     private void receive(Partition partition, MemoryRecords records, long highWatermark) {
         long fetchId = node.points.getLast().fetchId();
-        partition.lane().execute(() -> partition.onFetched(new Fetched.Records(fetchId, records, highWatermark, 0)));
+        partition
+                .lane()
+                .execute(() -> partition.onFetched(new FetchResult.Records(fetchId, records, highWatermark, 0)));
         node.syncer.runRound();
     }
 

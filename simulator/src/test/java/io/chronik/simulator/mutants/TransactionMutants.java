@@ -88,11 +88,11 @@ final class TransactionMutants {
             mutant(
                     "readers are let up to the high watermark",
                     "ProducerStates",
-                    "return undecided.stableEnd(startOffset, highWatermark);",
-                    "return new StableEnd(highWatermark, StableEnd.NOT_BLOCKED);"),
+                    "return undecided.lastStableOffset(startOffset, highWatermark);",
+                    "return new LastStableOffset(highWatermark, LastStableOffset.NOT_BLOCKED);"),
             mutant(
                     "readers are let on by a marker that is not committed",
-                    "Undecided",
+                    "UnstableTransactions",
                     "while (!ended.isEmpty() && ended.getFirst().markerOffset < highWatermark) ended.remove();",
                     "ended.clear();"),
             mutant(

@@ -209,7 +209,7 @@ public final class ProduceHandler implements ApiHandler {
                 append(partition, records, slot);
                 return;
             }
-            partition.onTurnedAway(records);
+            partition.onRetriableRejection(records);
             fail(
                     slot,
                     ErrorMapping.ofCoordinator(error, request.header().apiVersion()),

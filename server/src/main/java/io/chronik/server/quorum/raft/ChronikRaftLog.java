@@ -1,8 +1,8 @@
 package io.chronik.server.quorum.raft;
 
 import io.chronik.log.LogThreads;
-import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.PartitionLog;
+import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.SingleLog;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
@@ -148,7 +148,7 @@ public final class ChronikRaftLog implements RaftLog {
         }
         return switch (append(batches)) {
             case FollowerAppend.Appended(long endOffset) -> new LogAppendInfo(baseOffset, endOffset - 1);
-            case FollowerAppend.Refused(String why) -> throw new IllegalStateException(why);
+            case FollowerAppend.Rejected(String why) -> throw new IllegalStateException(why);
         };
     }
 
@@ -166,7 +166,7 @@ public final class ChronikRaftLog implements RaftLog {
         }
         return switch (append(batches)) {
             case FollowerAppend.Appended(long endOffset) -> new LogAppendInfo(expected, endOffset - 1);
-            case FollowerAppend.Refused(String why) -> throw new CorruptRecordException(why);
+            case FollowerAppend.Rejected(String why) -> throw new CorruptRecordException(why);
         };
     }
 

@@ -1,0 +1,75 @@
+package io.chronik.log.checkpoint;
+
+import io.chronik.log.disk.CheckpointFile;
+import io.chronik.log.disk.CheckpointFile.Sync;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.segment.LogFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// The files beside a log's segments that hold one thing each: where the log starts, and its leader epochs.
+public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
+    public static final String START_OFFSET = "log-start-offset-checkpoint";
+    public static final String CLEAN_END = "cleaner-offset-checkpoint";
+    public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
+    private static final String VERSION = "0";
+
+    public static OffsetCheckpoints of(LogFiles files) {
+        return new OffsetCheckpoints(files.disk(), files.directory());
+    }
+
+    /// Durable when this returns: no other file can tell what was deleted.
+    public void writeStartOffset(long startOffset) throws IOException {
+        directory.create();
+        file(START_OFFSET).write(List.of(VERSION, Long.toString(startOffset)), Sync.BEFORE_RENAME);
+        directory.sync();
+    }
+
+    public OptionalLong readStartOffset() throws IOException {
+        Optional<List<String>> lines = file(START_OFFSET).read();
+        return lines.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(Long.parseLong(lines.get().getLast()));
+    }
+
+    /// Below `offset` the log has been compacted, and offsets may be missing. Losing it costs one more pass.
+    public void writeCleanEnd(long offset) throws IOException {
+        file(CLEAN_END).write(List.of(VERSION, Long.toString(offset)), Sync.LATER);
+    }
+
+    public OptionalLong readCleanEnd() throws IOException {
+        Optional<List<String>> lines = file(CLEAN_END).read();
+        return lines.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(Long.parseLong(lines.get().getLast()));
+    }
+
+    /// As Kafka has them: version, count, and a line `epoch startOffset` for each; then our checksum.
+    public void writeEpochs(LeaderEpochHistory epochs, Sync sync) throws IOException {
+        List<String> lines = new ArrayList<>();
+        lines.add(VERSION);
+        lines.add(Integer.toString(epochs.starts().size()));
+        for (LeaderEpochHistory.Start start : epochs.starts()) lines.add(start.epoch() + " " + start.startOffset());
+        file(LEADER_EPOCHS).write(lines, sync);
+    }
+
+    public Optional<LeaderEpochHistory> readEpochs() throws IOException {
+        Optional<List<String>> lines = file(LEADER_EPOCHS).read();
+        if (lines.isEmpty()) return Optional.empty();
+        List<LeaderEpochHistory.Start> starts = new ArrayList<>();
+        for (String line : lines.get().subList(2, lines.get().size())) {
+            String[] words = line.split(" ", -1);
+            starts.add(new LeaderEpochHistory.Start(Integer.parseInt(words[0]), Long.parseLong(words[1])));
+        }
+        return Optional.of(new LeaderEpochHistory(starts));
+    }
+
+    private CheckpointFile file(String name) {
+        return new CheckpointFile(disk, directory.file(name));
+    }
+}

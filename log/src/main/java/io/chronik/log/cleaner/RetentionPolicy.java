@@ -1,0 +1,48 @@
+package io.chronik.log.cleaner;
+
+import io.chronik.log.config.LogSettings.RetentionSettings;
+import io.chronik.log.segment.Segment;
+import java.util.List;
+
+/// Which segments a log no longer keeps: the oldest ones, as long as each is below the start offset, too old, or
+/// too much; never one with records at or above the high watermark.
+public final class RetentionPolicy {
+    private final RetentionSettings settings;
+    private final long startOffset;
+    private final long highWatermark;
+    private final long nowMs;
+
+    public RetentionPolicy(RetentionSettings settings, long startOffset, long highWatermark, long nowMs) {
+        this.settings = settings;
+        this.startOffset = startOffset;
+        this.highWatermark = highWatermark;
+        this.nowMs = nowMs;
+    }
+
+    /// How many segments, from the oldest on, go.
+    public int deletable(List<Segment> segments) {
+        long total = 0;
+        for (Segment segment : segments) total += segment.sizeBytes();
+        int count = 0;
+        for (Segment segment : segments) {
+            if (segment.isEmpty() || segment.nextOffset() > highWatermark) break;
+            if (!isBelowStart(segment) && !isTooOld(segment) && !isTooMuch(segment, total)) break;
+            total -= segment.sizeBytes();
+            count++;
+        }
+        return count;
+    }
+
+    private boolean isBelowStart(Segment segment) {
+        return segment.nextOffset() <= startOffset;
+    }
+
+    private boolean isTooOld(Segment segment) {
+        if (!settings.enabled() || settings.ms() < 0) return false;
+        return nowMs - segment.newestMs() > settings.ms();
+    }
+
+    private boolean isTooMuch(Segment segment, long total) {
+        return settings.enabled() && settings.bytes() >= 0 && total - segment.sizeBytes() >= settings.bytes();
+    }
+}

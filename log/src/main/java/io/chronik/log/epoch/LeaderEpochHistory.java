@@ -1,0 +1,71 @@
+package io.chronik.log.epoch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/// Which leader epoch wrote which offsets: (epoch, first offset), both strictly ascending (KIP-101). Immutable.
+public record LeaderEpochHistory(List<Start> starts) {
+    public static final LeaderEpochHistory EMPTY = new LeaderEpochHistory(List.of());
+
+    public record Start(int epoch, long startOffset) {}
+
+    public LeaderEpochHistory {
+        starts = List.copyOf(starts);
+    }
+
+    public int lastEpoch() {
+        return starts.isEmpty()
+                ? RecordBatch.NO_PARTITION_LEADER_EPOCH
+                : starts.getLast().epoch();
+    }
+
+    /// `epoch` begins at `startOffset`. An epoch that ended without a record leaves no trace; an old epoch changes
+    /// nothing.
+    public LeaderEpochHistory begin(int epoch, long startOffset) {
+        if (epoch <= lastEpoch()) return this;
+        List<Start> next = new ArrayList<>(before(startOffset).starts);
+        next.add(new Start(epoch, startOffset));
+        return new LeaderEpochHistory(next);
+    }
+
+    /// Forgets epochs that begin at or above `endOffset`.
+    public LeaderEpochHistory before(long endOffset) {
+        if (starts.isEmpty() || starts.getLast().startOffset < endOffset) return this;
+        return new LeaderEpochHistory(
+                starts.stream().filter(start -> start.startOffset < endOffset).toList());
+    }
+
+    /// Forgets epochs that end at or below `startOffset`; the one that contains it begins there now.
+    public LeaderEpochHistory from(long startOffset) {
+        if (starts.isEmpty() || starts.getFirst().startOffset >= startOffset) return this;
+        List<Start> kept = new ArrayList<>();
+        for (int i = 0; i < starts.size(); i++) {
+            Start start = starts.get(i);
+            boolean endsBelow = i + 1 < starts.size() && starts.get(i + 1).startOffset <= startOffset;
+            if (!endsBelow) kept.add(new Start(start.epoch, Math.max(startOffset, start.startOffset)));
+        }
+        return new LeaderEpochHistory(kept);
+    }
+
+    public EpochEnd endOf(int epoch, long logEndOffset) {
+        if (epoch == RecordBatch.NO_PARTITION_LEADER_EPOCH || epoch > lastEpoch()) return EpochEnd.UNDEFINED;
+        if (epoch == lastEpoch()) return new EpochEnd(epoch, logEndOffset);
+        int floor = epoch;
+        for (Start start : starts) {
+            if (start.epoch > epoch) return new EpochEnd(floor, start.startOffset);
+            floor = start.epoch;
+        }
+        throw new IllegalStateException("no epoch above " + epoch + " in " + starts);
+    }
+
+    public OptionalInt epochAt(long offset) {
+        OptionalInt found = OptionalInt.empty();
+        for (Start start : starts) {
+            if (start.startOffset > offset) break;
+            found = OptionalInt.of(start.epoch);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,131 @@
+package io.chronik.log.recovery;
+
+import io.chronik.log.checkpoint.ClosedLog;
+import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.OffsetCheckpoints;
+import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.segment.LogFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// What a process has written down of a log besides its records, and the next one can begin with. Every part of it may
+/// be missing.
+final class CheckpointedState {
+    private static final Pattern SEGMENT_NAME = Pattern.compile("[0-9]{20}\\.log");
+
+    private final LogFiles files;
+
+    /// What is in the directory, sorted: most logs have few of the files that there may be, and asking for each takes
+    /// time.
+    private final Set<String> names;
+
+    /// The log's own.
+    private final Optional<LogCheckpoint> written;
+
+    /// What a clean stop knew, when that is more than the log's own checkpoint knows.
+    private final @Nullable ClosedLog closed;
+
+    private CheckpointedState(LogFiles files, Set<String> names, Optional<ClosedLog> ofCleanStop) throws IOException {
+        this.files = files;
+        this.names = names;
+        boolean mayBeThere = names.contains(LogCheckpoint.FILE) || names.contains(LogCheckpoint.UNSYNCED_FILE);
+        this.written = mayBeThere ? LogCheckpoint.read(files.disk(), files.directory()) : Optional.empty();
+        long writtenPoint = written.map(LogCheckpoint::recoveryPoint).orElse(-1L);
+        this.closed = ofCleanStop
+                .filter(log -> log.checkpoint().recoveryPoint() > writtenPoint)
+                .orElse(null);
+    }
+
+    /// Empty when there was no log. Takes what the last clean stop knew, and finishes a compaction that was decided.
+    static Optional<CheckpointedState> of(LogFiles files, Optional<ClosedLog> ofCleanStop) throws IOException {
+        PartitionDirectory directory = files.directory();
+
+        Set<String> names = new LinkedHashSet<>(directory.list());
+        if (names.isEmpty() && ofCleanStop.isEmpty()) return Optional.empty();
+        if (names.contains(CompactionSwap.FILE) && finishSwap(files)) names = new LinkedHashSet<>(directory.list());
+        return Optional.of(new CheckpointedState(files, names, ofCleanStop));
+    }
+
+    private static boolean finishSwap(LogFiles files) throws IOException {
+        Optional<CompactionSwap> swap = CompactionSwap.decided(files.disk(), files.directory());
+        if (swap.isEmpty()) return false;
+        swap.get().apply(files.disk(), files.directory());
+        swap.get().finish(files, LogCheckpoint.read(files.disk(), files.directory()), Optional.empty());
+        return true;
+    }
+
+    /// What is believed of the segments.
+    Optional<LogCheckpoint> checkpoint() {
+        return closed == null ? written : Optional.of(closed.checkpoint());
+    }
+
+    /// The recovery point of the log's own checkpoint; -1 when it has none.
+    long writtenPoint() {
+        return written.map(LogCheckpoint::recoveryPoint).orElse(-1L);
+    }
+
+    /// Also when it is damaged.
+    boolean hasCheckpointFile() {
+        return names.contains(LogCheckpoint.FILE);
+    }
+
+    boolean wasCompacted() {
+        return names.contains(OffsetCheckpoints.CLEAN_END);
+    }
+
+    long cleanEndOffset() throws IOException {
+        return wasCompacted() ? OffsetCheckpoints.of(files).readCleanEnd().orElse(0) : 0;
+    }
+
+    /// Where the segments begin that are there, ascending. Deletes what an interrupted write left beside them.
+    List<Long> segmentBases() throws IOException {
+        List<Long> bases = new ArrayList<>();
+        for (String name : names) {
+            if (name.endsWith(".tmp") || CompactionSwap.isLeftOver(name)) {
+                files.disk().delete(files.directory().file(name));
+            } else if (SEGMENT_NAME.matcher(name).matches()) {
+                bases.add(Long.parseLong(name.substring(0, 20)));
+            }
+        }
+        return bases;
+    }
+
+    /// Of a log whose segments begin at `bases`.
+    long startOffset(List<Long> bases) throws IOException {
+        OptionalLong stored = names.contains(OffsetCheckpoints.START_OFFSET)
+                ? OffsetCheckpoints.of(files).readStartOffset()
+                : OptionalLong.empty();
+        if (stored.isPresent()) return stored.getAsLong();
+        Optional<LogCheckpoint> checkpoint = checkpoint();
+        if (checkpoint.isPresent() && !checkpoint.get().segments().isEmpty()) {
+            return checkpoint.get().segments().getFirst().baseOffset();
+        }
+        if (!bases.isEmpty()) return bases.getFirst();
+        return checkpoint.map(LogCheckpoint::recoveryPoint).orElse(0L);
+    }
+
+    Optional<ProducerSnapshot> producers() throws IOException {
+        if (closed != null) {
+            return Optional.of(new ProducerSnapshot(closed.checkpoint().recoveryPoint(), closed.producers()));
+        }
+        if (!names.contains(ProducerSnapshot.FILE)) return Optional.empty();
+        return ProducerSnapshot.read(files.disk(), files.directory());
+    }
+
+    Optional<LeaderEpochHistory> epochs() throws IOException {
+        if (closed != null) return Optional.of(closed.epochs());
+        return names.contains(OffsetCheckpoints.LEADER_EPOCHS)
+                ? OffsetCheckpoints.of(files).readEpochs()
+                : Optional.empty();
+    }
+}

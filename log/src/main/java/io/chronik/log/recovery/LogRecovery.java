@@ -1,0 +1,143 @@
+package io.chronik.log.recovery;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.ClosedLog;
+import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.producer.ProducerStates;
+import io.chronik.log.segment.HeaderReplay;
+import io.chronik.log.segment.LogFiles;
+import io.chronik.log.segment.Segment;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/// Opens what a log left on disk: what was [CheckpointedState] of it, and its segments, which have the last word (see
+/// [SegmentRecovery]). What was lost besides them (indexes, epochs, producers) is rebuilt. Used once, on one thread.
+public final class LogRecovery {
+    private final LogFiles files;
+    private final LogSettings settings;
+    private final boolean foundDurable;
+    private final long nowMs;
+    private final ProducerStates producers;
+
+    /// What it found.
+    public record Recovered(
+            List<Segment> segments,
+            boolean rolled,
+            long startOffset,
+            long endOffset,
+            long recoveryPoint,
+            long cleanEndOffset,
+            LeaderEpochHistory epochs,
+            ProducerStates producers) {
+        public Recovered {
+            segments = List.copyOf(segments);
+        }
+    }
+
+    /// `producers` is empty, and is filled by recovery. `foundDurable`: the whole file system was fsynced at this
+    /// start.
+    public LogRecovery(
+            LogFiles files, LogSettings settings, ProducerStates producers, boolean foundDurable, long nowMs) {
+        this.files = files;
+        this.settings = settings;
+        this.nowMs = nowMs;
+        this.producers = producers;
+        this.foundDurable = foundDurable;
+    }
+
+    /// `ofCleanStop` is what the last clean shutdown recorded about this log.
+    public Recovered run(Optional<ClosedLog> ofCleanStop) throws IOException {
+        Optional<CheckpointedState> known = CheckpointedState.of(files, ofCleanStop);
+        return known.isPresent()
+                ? recover(known.get())
+                : new Recovered(List.of(), false, 0, 0, 0, 0, LeaderEpochHistory.EMPTY, producers);
+    }
+
+    private Recovered recover(CheckpointedState known) throws IOException {
+        List<Long> bases = known.segmentBases();
+        long startOffset = known.startOffset(bases);
+        SegmentRecovery segments = new SegmentRecovery(files, settings, known, startOffset, foundDurable, nowMs);
+        segments.run(dropBelow(startOffset, bases, known));
+        long endOffset = segments.endOffset();
+        LeaderEpochHistory epochs = replay(segments.segments(), startOffset, endOffset, known);
+        var _ = producers.snapshot(endOffset);
+        return new Recovered(
+                segments.segments(),
+                segments.rolled(),
+                startOffset,
+                endOffset,
+                // The log's own: what only the clean stop knew is to be written again, before retention counts on it.
+                known.writtenPoint(),
+                Math.min(known.cleanEndOffset(), endOffset),
+                epochs,
+                producers);
+    }
+
+    /// Retention made the start offset durable, but a crash may have come before all files were gone. What the
+    /// producer states still have to be read from stays until the next retention.
+    private List<Long> dropBelow(long startOffset, List<Long> bases, CheckpointedState known) throws IOException {
+        if (bases.size() < 2) return bases;
+        long needed = known.producers().map(ProducerSnapshot::offset).orElse(0L);
+        int kept = 0;
+        while (kept + 1 < bases.size() && bases.get(kept + 1) <= Math.min(startOffset, needed)) kept++;
+        for (long base : bases.subList(0, kept)) {
+            for (String suffix : List.of(
+                    PartitionDirectory.LOG_SUFFIX,
+                    PartitionDirectory.INDEX_SUFFIX,
+                    PartitionDirectory.TIME_INDEX_SUFFIX,
+                    PartitionDirectory.ABORTED_INDEX_SUFFIX)) {
+                files.disk().delete(files.directory().file(base, suffix));
+            }
+        }
+        return bases.subList(kept, bases.size());
+    }
+
+    /// Epochs and producers as of the recovery point, then everything behind it.
+    private LeaderEpochHistory replay(List<Segment> segments, long startOffset, long endOffset, CheckpointedState known)
+            throws IOException {
+        Optional<ProducerSnapshot> snapshot = snapshot(known, endOffset);
+        HeaderReplay log = new HeaderReplay(segments, files);
+        if (snapshot.isPresent()) producers.restore(snapshot.get(), log, endOffset);
+        long producersFrom = snapshot.map(ProducerSnapshot::offset).orElse(0L);
+        Optional<LogCheckpoint> checkpoint = known.checkpoint();
+        Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();
+        long epochsFrom = written.isPresent() ? checkpoint.get().recoveryPoint() : startOffset;
+        // One that began at the recovery point had no record then; what came behind it may be of an older one.
+        Epochs epochs =
+                new Epochs(written.map(history -> history.before(epochsFrom)).orElse(LeaderEpochHistory.EMPTY));
+        long from = Math.min(producersFrom, epochsFrom);
+        if (from < endOffset) {
+            log.run(from, (buffer, at) -> {
+                epochs.onBatch(buffer, at);
+                if (BatchHeader.baseOffset(buffer, at) >= producersFrom) producers.onAppended(buffer, at, nowMs);
+            });
+        }
+        return epochs.history.before(endOffset).from(startOffset);
+    }
+
+    private static Optional<ProducerSnapshot> snapshot(CheckpointedState known, long endOffset) throws IOException {
+        Optional<LogCheckpoint> checkpoint = known.checkpoint();
+        if (checkpoint.isPresent() && !checkpoint.get().producersKept()) {
+            return Optional.of(new ProducerSnapshot(checkpoint.get().recoveryPoint(), List.of()));
+        }
+        return known.producers().filter(kept -> kept.offset() <= endOffset);
+    }
+
+    private static final class Epochs {
+        private LeaderEpochHistory history;
+
+        Epochs(LeaderEpochHistory history) {
+            this.history = history;
+        }
+
+        void onBatch(ByteBuffer buffer, int at) {
+            history = history.begin(BatchHeader.leaderEpoch(buffer, at), BatchHeader.baseOffset(buffer, at));
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.chronik.log.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.log.Batches;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.SimulatedDisk;
+import io.chronik.log.TestLogs;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.disk.LogFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AdaptiveSyncTest {
+    private static final Path DATA = Path.of("/data");
+
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final Map<SimulatedDisk.Operation, Integer> operations = new EnumMap<>(SimulatedDisk.Operation.class);
+    private final TestLogs logs = new TestLogs(disk, DATA);
+    private final AdaptiveSync round = new AdaptiveSync(
+            disk, DATA, new ParallelSync(1, Thread.ofPlatform().daemon().factory()));
+
+    private List<PartitionLog> written(int count) throws IOException {
+        disk.createDirectories(DATA.resolve("partitions"));
+        List<PartitionLog> written = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            PartitionLog log = open(i);
+            log.appendAsLeader(Batches.of(1000, "a"), 1, Origin.CLIENT, 1000);
+            written.add(log);
+        }
+        return written;
+    }
+
+    private PartitionLog open(int partition) throws IOException {
+        TopicIdPartition id = new TopicIdPartition(new Uuid(7, 7), new TopicPartition("orders", partition));
+        return logs.open(id, LogSettings.defaults());
+    }
+
+    private static List<SyncTask> tasksOf(List<PartitionLog> logs) {
+        return logs.stream().map(PartitionLog::syncTask).toList();
+    }
+
+    private void countOperations() {
+        disk.faults((operation, path) -> operations.merge(operation, 1, Integer::sum));
+    }
+
+    @Test
+    void makesManyLogsDurableWithOneCall() throws IOException {
+        // Given
+        List<PartitionLog> many = written(20);
+        countOperations();
+
+        // When
+        List<SyncTask> tasks = tasksOf(many);
+        round.sync(tasks);
+        disk.faults(SimulatedDisk.Faults.NONE);
+        disk.powerCut(new Random(1));
+
+        // Then
+        assertThat(operations).containsOnly(Map.entry(SimulatedDisk.Operation.SYNC_FILE_SYSTEM, 1));
+        TestLogs reopened = new TestLogs(disk, DATA);
+        for (int i = 0; i < 20; i++) {
+            TopicIdPartition id = many.get(i).id();
+            PartitionLog log = reopened.open(id, LogSettings.defaults());
+            assertThat(log.view().endOffset()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void syncsOneLogByItself() throws IOException {
+        // Given
+        List<PartitionLog> one = written(1);
+        countOperations();
+
+        // When
+        round.sync(tasksOf(one));
+
+        // Then
+        assertThat(operations).doesNotContainKey(SimulatedDisk.Operation.SYNC_FILE_SYSTEM);
+        assertThat(operations).containsKey(SimulatedDisk.Operation.SYNC);
+    }
+
+    @Test
+    void afterAFailureNoLogOfTheDirectoryAcceptsAppends() throws IOException {
+        // Given
+        List<PartitionLog> two = written(2);
+        disk.faults((operation, path) -> {
+            if (operation == SimulatedDisk.Operation.SYNC_FILE_SYSTEM) throw new IOException("Input/output error");
+        });
+
+        // When
+        assertThatThrownBy(() -> round.sync(tasksOf(two))).isInstanceOf(IOException.class);
+        disk.faults(SimulatedDisk.Faults.NONE);
+
+        // Then
+        assertThat(two)
+                .allSatisfy(log -> assertThatThrownBy(
+                                () -> log.appendAsLeader(Batches.of(1000, "b"), 1, Origin.CLIENT, 1000))
+                        .isInstanceOf(LogFailure.class));
+        assertThatThrownBy(() -> round.sync(tasksOf(two))).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void theRealCallWorksOnThisFileSystem(@TempDir Path directory) throws IOException {
+        try (Disk.FileSystemSync real = new FileDisk().fileSystemSync(directory).orElseThrow()) {
+            real.sync();
+        }
+    }
+
+    @Test
+    void theRealCallReportsFailures(@TempDir Path directory) throws IOException {
+        Disk.FileSystemSync real = new FileDisk().fileSystemSync(directory).orElseThrow();
+        real.close();
+        assertThatThrownBy(real::sync).isInstanceOf(IOException.class).hasMessageContaining("errno 9");
+    }
+}

@@ -1,0 +1,65 @@
+package io.chronik.server.partitions;
+
+import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
+import io.chronik.log.LogStore;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.config.LogSettings;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionPeers;
+import io.chronik.replication.WallClock;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the replicas that are assigned to this node; blocks on the disk.
+///
+/// `lanes` makes a lane by its name. `maxLagMs`: `replica.lag.time.max.ms`.
+record ReplicaOpener(
+        int nodeId,
+        LogStore store,
+        Function<String, Lane> lanes,
+        WallClock wallClock,
+        PartitionPeers peers,
+        long maxLagMs,
+        OfflineReplicas givenUp,
+        Function<MemoryKind, MemoryPool> memory) {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaOpener.class);
+
+    record Settings(LogSettings log, int minInSync) {}
+
+    /// Empty when the replica is lost. `replacesFormer`: there was another topic of this name.
+    Optional<Partition> open(TopicIdPartition id, Settings topicSettings, boolean replacesFormer) {
+        PartitionLog log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
+        if (replacesFormer) log.admitFormerProducers();
+        ReplicaLoss loss = ReplicaLoss.of(
+                log.view(), store.writtenHighWatermark(id), topicSettings.log().durability());
+        if (loss != ReplicaLoss.NONE) {
+            if (givenUp.isLost(id, loss)) {
+                log.close();
+                givenUp.add(id, loss);
+                return Optional.empty();
+            }
+            LOG.atError()
+                    .addKeyValue("partition", id)
+                    .log("the partition's log is damaged; its intact parts are served");
+            if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
+        }
+        log.countProducersIn(memory.apply(MemoryKind.PRODUCERS));
+        log.countIndexesIn(memory.apply(MemoryKind.INDEXES));
+        return Optional.of(new Partition(
+                id,
+                nodeId,
+                lanes.apply(id.toString()),
+                wallClock,
+                log,
+                store.syncer(),
+                peers,
+                topicSettings.minInSync(),
+                maxLagMs,
+                store.highWatermark(log)));
+    }
+}

@@ -1,0 +1,44 @@
+package io.chronik.server.partitions;
+
+import io.chronik.metadata.PartitionImage;
+import io.chronik.replication.Assignment;
+import io.chronik.replication.Partition;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/// Tells replicas what the metadata has made of them, and those who follow leaderships what came of it; on the
+/// replicas' lanes.
+final class RoleAssigner {
+    private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
+
+    void addListener(LeadershipListener listener) {
+        listeners.add(listener);
+    }
+
+    void tell(Partition partition, PartitionImage state) {
+        Assignment assignment = new Assignment(
+                state.replicas(),
+                state.isr(),
+                state.leader(),
+                state.leaderEpoch(),
+                state.partitionEpoch(),
+                state.uncleanEpoch());
+        partition.lane().execute(() -> {
+            int epochBefore = partition.view().leaderEpoch();
+            partition.assign(assignment);
+            if (partition.view().leaderEpoch() == epochBefore) return;
+            for (LeadershipListener listener : listeners) {
+                if (partition.view().leading()) listener.onLeading(partition, assignment.leaderEpoch());
+                else listener.onNotLeading(partition, assignment.leaderEpoch());
+            }
+        });
+    }
+
+    /// The replica is none any more.
+    void end(Partition partition) {
+        partition.lane().execute(() -> {
+            int endedEpoch = partition.view().leaderEpoch() + 1;
+            for (LeadershipListener listener : listeners) listener.onNotLeading(partition, endedEpoch);
+        });
+    }
+}

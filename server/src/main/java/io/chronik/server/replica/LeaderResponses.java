@@ -1,0 +1,50 @@
+package io.chronik.server.replica;
+
+import io.chronik.replication.FetchPoint;
+import io.chronik.replication.FetchResult;
+import java.nio.ByteBuffer;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchResponse;
+
+/// What a leader has answered about one partition, as its replica here takes it.
+final class LeaderResponses {
+    private static final int BATCH_LENGTH_END = 12;
+
+    private LeaderResponses() {}
+
+    /// `point`: what was asked. Records stay in the frame that they came in.
+    static FetchResult of(FetchPoint point, PartitionData data) {
+        long id = point.fetchId();
+        Errors error = Errors.forCode(data.errorCode());
+        if (error == Errors.OFFSET_OUT_OF_RANGE) {
+            return new FetchResult.OutOfRange(id, data.logStartOffset(), data.lastStableOffset());
+        }
+        if (error != Errors.NONE) return new FetchResult.Failed(id, error);
+        if (FetchResponse.isDivergingEpoch(data)) {
+            var end = data.divergingEpoch();
+            return new FetchResult.Diverged(id, end.epoch(), end.endOffset());
+        }
+        MemoryRecords records = data.records() instanceof MemoryRecords some ? some : MemoryRecords.EMPTY;
+        if (isOfLaterEpoch(records, point.leaderEpoch()))
+            return new FetchResult.Failed(id, Errors.NOT_LEADER_OR_FOLLOWER);
+        return new FetchResult.Records(id, records, data.highWatermark(), data.logStartOffset());
+    }
+
+    /// A leader that was deposed while it sent from a file may have sent what a later leader wrote to that file: at
+    /// these offsets it is no continuation of what this follower has.
+    ///
+    /// baseOffset int64 | batchLength int32 | partitionLeaderEpoch int32 | ...
+    private static boolean isOfLaterEpoch(MemoryRecords records, int leaderEpoch) {
+        ByteBuffer batches = records.buffer();
+        int at = batches.position();
+        while (batches.limit() - at >= BATCH_LENGTH_END + Integer.BYTES) {
+            if (batches.getInt(at + BATCH_LENGTH_END) > leaderEpoch) return true;
+            int batchLength = batches.getInt(at + BATCH_LENGTH_END - Integer.BYTES);
+            if (batchLength <= 0 || batchLength > batches.limit() - at) return false; // The log refuses it.
+            at += BATCH_LENGTH_END + batchLength;
+        }
+        return false;
+    }
+}
