@@ -132,9 +132,9 @@ class AclPolicyTest {
         assertThat(rules.decide(ann, "::1", AclOperation.DESCRIBE, ResourceType.TOPIC, "orders"))
                 .isEqualTo(new AclPolicy.Verdict(true, "ALLOW User:* WRITE on LITERAL TOPIC * from *"));
         assertThat(rules.decide(ann, "::1", AclOperation.READ, ResourceType.TOPIC, "orders"))
-                .isEqualTo(new AclPolicy.Verdict(false, "no rule allows it"));
+                .isEqualTo(new AclPolicy.Verdict(false, "no ACL allows it"));
         assertThat(rules.decide(ann, "::1", AclOperation.READ, ResourceType.GROUP, "g"))
-                .isEqualTo(new AclPolicy.Verdict(false, "no rule is about it"));
+                .isEqualTo(new AclPolicy.Verdict(false, "no ACL matches the resource"));
         assertThat(rules.decide(
                         new KafkaPrincipal("User", "root"), "::1", AclOperation.WRITE, ResourceType.TOPIC, "payments"))
                 .isEqualTo(new AclPolicy.Verdict(true, "super.users"));

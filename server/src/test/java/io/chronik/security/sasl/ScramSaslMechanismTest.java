@@ -81,7 +81,7 @@ class ScramSaslMechanismTest {
         assertThat(login(SHA_256, "jürgen", "secret", false))
                 .isInstanceOfSatisfying(
                         SaslStep.Rejected.class,
-                        refused -> assertThat(refused.cause()).contains("ASCII only"));
+                        refused -> assertThat(refused.cause()).contains("only ASCII"));
     }
 
     @Test
