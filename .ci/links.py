@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Names each link between the project's pages, and each ADR in text or code, that leads nowhere; then exits with 1."""
+"""Prints broken links between the project's pages and references to missing ADRs. Exits with 1 if there are any."""
 
 import re
 import subprocess
@@ -11,7 +11,7 @@ BLOCK = re.compile(r"(?ms)^```.*?^```")
 
 
 def anchors(page: Path) -> set[str]:
-    """The names that GitHub gives to a page's headings."""
+    """The anchors that GitHub generates for a page's headings."""
     headings = re.findall(r"(?m)^#+ +(.+?) *$", BLOCK.sub("", page.read_text()))
     return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# ./chronik bench: builds the bench of this checkout when sources have changed, assembles the peer (Apache Kafka, from
-# Maven Central) once, and runs it. `./chronik bench --help` tells more.
+# ./chronik bench: builds the benchmark if its sources have changed, fetches Apache Kafka from Maven Central once,
+# and runs the benchmark. See `./chronik bench --help`.
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -14,10 +14,10 @@ if [ ! -f "$built" ] || [ ! -f bench/target/bench.classpath ] || [ -z "$(distrib
   [ -n "$(find chronik conf pom.xml ./*/pom.xml ./*/src/main -newer "$built" -print -quit)" ]; then
   echo "bench: building ..." >&2
   touch "$built.new"
-  # cli: what is measured is the distribution.
+  # The cli module is included because the benchmark measures the distribution.
   MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" mvn -B -ntp -DskipTests -Dspotless.check.skip=true -pl bench,cli -am verify >.cache/bench/build.log 2>&1 || {
     grep -E '^\[ERROR\]|^\[WARNING\].*\.java' .cache/bench/build.log | head -n 30 >&2
-    echo "bench: the build failed; all of its output is in .cache/bench/build.log" >&2
+    echo "bench: the build failed; the full output is in .cache/bench/build.log" >&2
     exit 1
   }
   mv "$built.new" "$built"
@@ -32,7 +32,7 @@ if ! { cmp -s bench/kafka/pom.xml "$peer/pom.xml" && [ -s "$peer/classpath" ]; }
   cp bench/kafka/pom.xml "$peer/"
 fi
 
-# The clients' heap is touched before anything is measured: a page's first use costs much on a virtual machine.
+# The clients' heap is touched before anything is measured: the first use of a page is expensive on a virtual machine.
 heap=(-Xmx2g)
 case ${1:-} in
   compare | quick | guard | run) heap=(-Xms2g -Xmx2g -XX:+AlwaysPreTouch) ;;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Rewrites the generated part of docs/compatibility.md, from the heading "Different error codes" on: the known differences from
-# Kafka, and what ApiMatrixTest has seen (target/api-matrix.tsv, written by the stage `node`).
+# Kafka, and the results of ApiMatrixTest (target/api-matrix.tsv, written by the stage `node`).
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 matrix=${1:-target/api-matrix.tsv}

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Programs that need exactly-once, as their ordinary packages, against nodes of this checkout; what each does is in
-# docs/compatibility.md. Builds what is not built, installs what a program needs, and ends with 0 when all results are right.
+# Runs unmodified programs that need exactly-once against nodes built from this checkout; docs/compatibility.md describes
+# each one. Builds and installs whatever is missing, and exits with 0 if all results are correct.
 #
 #   integration-tests/ecosystem.sh           all of them
 #   integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams connect mirrormaker spring
 #
-# More for the tests' JVM: IT_OPTS="-Dit.keep=1".
+# Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"

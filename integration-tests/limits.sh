@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The memory limits by hand: creates one kind of object on a node with a 256 MB heap until it is rejected, then checks that
-# the node serves, also after kill -9. Prints the estimated heap beside the measured one. Maven must have built the module
+# A manual test of the memory limits: creates one kind of object on a node with a 256 MB heap until it is rejected, then checks that
+# the node still serves, before and after kill -9. Prints the estimated heap beside the measured one. Maven must have built the module
 # before (`mvn verify` or ./check).
 #
 #   integration-tests/limits.sh                   every flood on a node of its own, then all kinds together (minutes)
@@ -8,7 +8,7 @@
 #   integration-tests/limits.sh topics+members    both on one node
 #   integration-tests/limits.sh together          all kinds on one node
 #
-# Ends with 0 when all was well. Another heap: IT_OPTS=-Dit.heap=1g.
+# Exits with 0 on success. For another heap size: IT_OPTS=-Dit.heap=1g.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 case ${1:-} in

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Three nodes under produce and consume load, beside busy processes that starve them. Run by hand, on a machine with two
-# cores that nobody else needs meanwhile. Maven must have built the project before (`mvn verify` or ./check).
+# Runs three nodes under produce and consume load, beside busy processes that starve them. Run it manually, on an
+# otherwise idle machine with two cores. Maven must have built the project before (`mvn verify` or ./check).
 #
-#   integration-tests/overload.sh SECONDS [BUSY-PROCESSES]     40 busy processes unless told otherwise
+#   integration-tests/overload.sh SECONDS [BUSY-PROCESSES]     the default is 40 busy processes
 #
 # Prints how many connections the nodes closed and how many leaders changed, and exits with 0 if there were none.
-# More for the JVM: IT_OPTS="-Dit.keep=1" keeps the nodes' logs.
+# Extra JVM options: IT_OPTS="-Dit.keep=1" keeps the nodes' logs.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 if ! [[ ${1:-} =~ ^[0-9]+$ && ${2:-40} =~ ^[0-9]+$ ]]; then

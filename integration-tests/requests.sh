@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Generated requests by hand: valid and nearly valid ones of every API and version that a node serves, on a node of its own.
+# A manual fuzz test: starts a node and sends it valid and nearly valid requests of every API and version that it serves.
 # Maven must have built the module before (`mvn verify` or ./check).
 #
-#   integration-tests/requests.sh run 10000000 [SEED]     sends so many; the node must answer each, live, not grow, start again
-#   integration-tests/requests.sh replay C:SEED...        sends single requests again, as a failure prints them
+#   integration-tests/requests.sh run 10000000 [SEED]     sends that many; the node must respond to each, not leak, and restart
+#   integration-tests/requests.sh replay C:SEED...        replays the requests that a failure printed
 #   integration-tests/requests.sh compare PORT 20000 [SEED]  the same requests to the real Kafka on 127.0.0.1:PORT, with
 #                                                         group.min.session.timeout.ms=50 and group.initial.rebalance.delay.ms=0:
-#                                                         lists where the error codes differ, and which other fields do
-#   integration-tests/requests.sh record [SCRIPT...]      starts a Kafka and records its whole responses to the scenarios in
+#                                                         lists the error codes and other fields that differ
+#   integration-tests/requests.sh record [SCRIPT...]      starts a Kafka and records its full responses to the scenarios in
 #                                                         src/test/resources/io/chronik/it/responses, which ResponsesTest replays
 #
-# Ends with 0 when all was well. More for the JVM: IT_OPTS="-Dit.keep=1".
+# Exits with 0 on success. Extra JVM options: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 case ${1:-} in

@@ -3,11 +3,11 @@
 # tests; Maven must have built the module before (`mvn verify`).
 #
 #   integration-tests/run.sh                     all stages
-#   integration-tests/run.sh --nightly           with the long versions
+#   integration-tests/run.sh --nightly           adds the long-running variants
 #   integration-tests/run.sh [--nightly] STAGE…  these stages only: node tools files fault crash cluster chaos
-#   integration-tests/run.sh [--nightly] CLASS…  these classes of tests only, such as ExactlyOnceTest
+#   integration-tests/run.sh [--nightly] CLASS…  these test classes only, such as ExactlyOnceTest
 #
-# More for the tests' JVM: IT_OPTS="-Dit.seed=1 -Dit.keep=1". Ends with `N passed, N failed, N skipped`.
+# Extra options for the test JVM: IT_OPTS="-Dit.seed=1 -Dit.keep=1". The last line is `N passed, N failed, N skipped`.
 set -uo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
@@ -37,7 +37,7 @@ java=$(../chronik --java-home)/bin/java || exit 1
 }
 classpath=target/test-classes:$(cat target/test.classpath)
 
-# Nodes run what is shipped, with its archive of classes: without it a start takes three times the CPU time.
+# Nodes run from the distribution, with its AOT cache. Without the cache, a start takes three times the CPU time.
 for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/classes*.aot; do
   [ ! -f "$archive" ] || opts+=("-Dit.archive=$archive" "-Dit.classpath=$(echo "${archive%/*}"/chronik-cli-*.jar)")
 done
@@ -49,27 +49,27 @@ for archive in "$PWD"/../cli/target/chronik-*/chronik-*/lib/sentinel*.aot; do
 done
 log=target/it.log reports=target/it-reports
 
-# Adds the console launcher's count of tests that were `$1`.
+# Prints the number of tests with the outcome `$1`, from the JUnit console launcher's summary.
 count() {
   local n
   n=$(sed -n "s/^\[ *\([0-9]*\) tests $1 *\]$/\1/p" "$log" | tail -n 1)
   echo "${n:-0}"
 }
 
-# Each failed test with its cause, at most `$1` lines of it.
+# Prints each failed test with at most `$1` lines of its cause.
 failures() {
   awk -v most="$1" '/^JUnit Jupiter > .* :: FAILED$/ { left = most + 1 } /^JUnit Jupiter > .* :: [SA]/ || /^Test run finished/ { left = 0 }
     left > 0 { print substr($0, 1, 400); left-- }' "$log"
 }
 
-# The classes that took longest: seconds, name.
+# Prints the slowest test classes, with their seconds.
 slowest() {
   sed -n 's/.*<testcase name=.* classname="\([^"]*\)" time="\([^"]*\)".*/\2 \1/p' "$reports"/*.xml |
     awk '{ took[$2] += $1 } END { for (name in took) printf "%5d s  %s\n", took[name], name }' | sort -rn | head -n 15
 }
 
-# Nodes and clients wait for starts, elections and time-outs most of the time: three classes at once, in their @Order.
-# Those that measure times are @Isolated, and run alone in the end.
+# The tests mostly wait for starts, elections and timeouts, so three classes run at once, in their @Order. Classes that
+# measure time are @Isolated, and run alone at the end.
 parallel=junit.jupiter.execution.parallel
 settings=(
   "$parallel.enabled=true"
@@ -95,7 +95,7 @@ grep -E '^(crash|chaos|cluster|files|bench):' "$log" || true
 if [ "$ok" -ne 0 ] || [ "$passed" -eq 0 ]; then
   [ "$failed" -gt 0 ] || failed=1
   failures 60
-  echo "all output: integration-tests/$log" >&2
+  echo "full output: integration-tests/$log" >&2
 fi
 
 echo
