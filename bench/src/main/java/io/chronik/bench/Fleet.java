@@ -10,9 +10,9 @@ import io.chronik.bench.cases.Clusters;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.RawProducers;
 import io.chronik.bench.load.RawProducers.Shape;
+import io.chronik.bench.load.SecuredAccess;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
-import io.chronik.bench.load.Way;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -92,7 +92,7 @@ final class Fleet implements AutoCloseable {
     private static int warmUp(Key key, Target target) {
         if (key.nodes > 1) return new WarmUp(target).runReplicated(key.nodes);
         int rounds = new WarmUp(target).run();
-        return key.secured ? rounds + new WarmUp(target.by(Way.TLS)).runJavaClients() : rounds;
+        return key.secured ? rounds + new WarmUp(target.by(SecuredAccess.TLS)).runJavaClients() : rounds;
     }
 
     void pauseAll() {

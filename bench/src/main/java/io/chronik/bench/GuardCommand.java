@@ -6,7 +6,7 @@ import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.report.HeadlineTable;
-import io.chronik.bench.report.Losses;
+import io.chronik.bench.report.Regressions;
 import io.chronik.bench.report.Results;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         })
 final class GuardCommand implements Callable<Integer> {
     private static final int MAX_PAIRS = 5;
-    private static final List<String> BOTH = List.of(Cases.CHRONIK, Losses.BEFORE);
+    private static final List<String> BOTH = List.of(Cases.CHRONIK, Regressions.BEFORE);
 
     @Parameters(paramLabel = "TAR_GZ", description = "The distribution to compare with.")
     private Path tarball = Path.of("");
@@ -42,9 +42,9 @@ final class GuardCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, Recipe> recipes =
-                Map.of(Losses.BEFORE, recipe(tarball), Cases.CHRONIK, recipe(Distribution.tarball()));
+                Map.of(Regressions.BEFORE, recipe(tarball), Cases.CHRONIK, recipe(Distribution.tarball()));
         Results results = new Results(Map.of());
-        Losses losses = new Losses(results);
+        Regressions losses = new Regressions(results);
         boolean lost = false;
         try (Fleet fleet = new Fleet(recipes, work, false)) {
             Comparison comparison =

@@ -20,8 +20,8 @@ public final class BrokerCluster implements Brokers {
     /// Starts all at the same time. Returns before they serve.
     public static BrokerCluster start(Recipe recipe, Path work, int count) {
         List<Integer> ports = BrokerProcess.freePorts(count);
-        List<Seat> seats = new ArrayList<>();
-        for (int id = 1; id <= count; id++) seats.add(Seat.onLoopback(id, ports));
+        List<NodePlacement> seats = new ArrayList<>();
+        for (int id = 1; id <= count; id++) seats.add(NodePlacement.onLoopback(id, ports));
         return new BrokerCluster(start(recipe, work, seats), null);
     }
 
@@ -29,8 +29,9 @@ public final class BrokerCluster implements Brokers {
     public static BrokerCluster startInNamespaces(Recipe recipe, Path work, int count) {
         List<Integer> ports = BrokerProcess.freePorts(count);
         Namespaces network = Namespaces.of(count);
-        List<Seat> seats = new ArrayList<>();
-        for (int id = 1; id <= count; id++) seats.add(new Seat(id, network.hosts(), ports, network.command(id)));
+        List<NodePlacement> seats = new ArrayList<>();
+        for (int id = 1; id <= count; id++)
+            seats.add(new NodePlacement(id, network.hosts(), ports, network.command(id)));
         try {
             return new BrokerCluster(start(recipe, work, seats), network);
         } catch (RuntimeException e) {
@@ -39,10 +40,10 @@ public final class BrokerCluster implements Brokers {
         }
     }
 
-    private static List<BrokerProcess> start(Recipe recipe, Path work, List<Seat> seats) {
+    private static List<BrokerProcess> start(Recipe recipe, Path work, List<NodePlacement> seats) {
         List<BrokerProcess> nodes = new ArrayList<>();
         try {
-            for (Seat seat : seats) nodes.add(BrokerProcess.start(recipe, work, seat));
+            for (NodePlacement seat : seats) nodes.add(BrokerProcess.start(recipe, work, seat));
             return nodes;
         } catch (RuntimeException e) {
             nodes.forEach(BrokerProcess::close);

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 public final class BrokerProcess implements Brokers {
     private final Recipe recipe;
     private final Path directory;
-    private final Seat seat;
+    private final NodePlacement seat;
     private Process process;
     private long pid;
     private long startedNs;
 
-    private BrokerProcess(Recipe recipe, Path directory, Seat seat) {
+    private BrokerProcess(Recipe recipe, Path directory, NodePlacement seat) {
         this.recipe = recipe;
         this.directory = directory;
         this.seat = seat;
@@ -32,11 +32,11 @@ public final class BrokerProcess implements Brokers {
 
     /// Starts one in an empty directory below `work`. Returns before it serves.
     public static BrokerProcess start(Recipe recipe, Path work) {
-        return start(recipe, work, Seat.alone(freePorts(1).getFirst()));
+        return start(recipe, work, NodePlacement.alone(freePorts(1).getFirst()));
     }
 
     /// Starts one node of a cluster.
-    static BrokerProcess start(Recipe recipe, Path work, Seat seat) {
+    static BrokerProcess start(Recipe recipe, Path work, NodePlacement seat) {
         try {
             Files.createDirectories(work);
             Path directory = Files.createTempDirectory(work, recipe.name() + "-");

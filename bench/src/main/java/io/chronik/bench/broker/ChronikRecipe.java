@@ -22,12 +22,12 @@ public record ChronikRecipe(Path launcher, Map<String, String> settings) impleme
     }
 
     @Override
-    public List<List<String>> prepare(Path directory, Seat seat) {
+    public List<List<String>> prepare(Path directory, NodePlacement seat) {
         return List.of();
     }
 
     @Override
-    public List<String> start(Path directory, Seat seat) {
+    public List<String> start(Path directory, NodePlacement seat) {
         List<String> command = new ArrayList<>(List.of(
                 launcher.toString(),
                 "start",

@@ -51,7 +51,7 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
     }
 
     @Override
-    public List<List<String>> prepare(Path directory, Seat seat) {
+    public List<List<String>> prepare(Path directory, NodePlacement seat) {
         Path properties = directory.resolve("server.properties");
         try {
             Files.createDirectories(directory);
@@ -70,7 +70,7 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
                 properties.toString()));
     }
 
-    private String properties(Path directory, Seat seat) {
+    private String properties(Path directory, NodePlacement seat) {
         Map<String, String> own = Map.of(
                 "process.roles",
                 "broker,controller",
@@ -96,7 +96,7 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
     }
 
     @Override
-    public List<String> start(Path directory, Seat seat) {
+    public List<String> start(Path directory, NodePlacement seat) {
         return command(
                 FLAGS, "kafka.Kafka", directory.resolve("server.properties").toString());
     }

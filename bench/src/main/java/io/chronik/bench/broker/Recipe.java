@@ -9,9 +9,9 @@ import java.util.Map;
 public interface Recipe {
     String name();
 
-    List<List<String>> prepare(Path directory, Seat seat);
+    List<List<String>> prepare(Path directory, NodePlacement seat);
 
-    List<String> start(Path directory, Seat seat);
+    List<String> start(Path directory, NodePlacement seat);
 
     Map<String, String> environment();
 

@@ -1,9 +1,9 @@
 package io.chronik.bench.broker;
 
-import io.chronik.bench.load.Rules;
+import io.chronik.bench.load.SecuredAccess;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
-import io.chronik.bench.load.Way;
+import io.chronik.bench.load.UsersAndAcls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,18 +40,18 @@ public final class SecuredBroker implements Brokers {
         BrokerProcess process = BrokerProcess.start(
                 recipe.with(settings(certificate)),
                 work,
-                Seat.alone(ports.getFirst()).with(List.of("SSL://" + tls, "SASL_PLAINTEXT://" + login)));
+                NodePlacement.alone(ports.getFirst()).with(List.of("SSL://" + tls, "SASL_PLAINTEXT://" + login)));
         List<Long> pids = List.of(process.pid());
         Target open = new Target(
                 process.bootstrap(),
                 pids,
                 Map.of(),
                 Map.of(
-                        Way.TLS,
+                        SecuredAccess.TLS,
                         new Target(tls, pids, tlsClient(certificate), Map.of()),
-                        Way.LOGIN,
+                        SecuredAccess.LOGIN,
                         new Target(login, pids, client(MASTER), Map.of()),
-                        Way.LOGIN_UNDER_RULES,
+                        SecuredAccess.LOGIN_UNDER_RULES,
                         new Target(login, pids, client(USER), Map.of())));
         Topics.await(() -> addUsers(open));
         return new SecuredBroker(process, open);
@@ -103,7 +103,7 @@ public final class SecuredBroker implements Brokers {
     }
 
     private static boolean addUsers(Target open) {
-        try (Rules rules = new Rules(open)) {
+        try (UsersAndAcls rules = new UsersAndAcls(open)) {
             rules.addUser(MASTER, PASSWORD);
             rules.addUser(USER, PASSWORD);
             return true;

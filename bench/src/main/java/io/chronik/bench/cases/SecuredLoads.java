@@ -4,9 +4,9 @@ import io.chronik.bench.broker.SecuredBroker;
 import io.chronik.bench.cases.Loads.Produced;
 import io.chronik.bench.load.JavaProducer;
 import io.chronik.bench.load.Measured;
-import io.chronik.bench.load.Rules;
+import io.chronik.bench.load.SecuredAccess;
 import io.chronik.bench.load.Target;
-import io.chronik.bench.load.Way;
+import io.chronik.bench.load.UsersAndAcls;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,8 +26,9 @@ final class SecuredLoads {
         String shape = Cases.produce(RECORD_BYTES, BATCH_BYTES >> 10, PARTITIONS);
         Case.LoadRun produce = Loads.produce(RECORD_BYTES, BATCH_BYTES, PARTITIONS);
         cases.add(Case.Load.secured(
-                "tls-" + shape, brokers, (target, seconds) -> produce.on(target.by(Way.TLS), seconds)));
-        cases.add(Case.Load.secured("tls-consume-2gib", brokers, Loads.consume(target -> target.by(Way.TLS))));
+                "tls-" + shape, brokers, (target, seconds) -> produce.on(target.by(SecuredAccess.TLS), seconds)));
+        cases.add(
+                Case.Load.secured("tls-consume-2gib", brokers, Loads.consume(target -> target.by(SecuredAccess.TLS))));
         cases.add(Case.Load.secured("sasl-" + shape, brokers, SecuredLoads::login));
         cases.add(Case.Load.secured("acls-" + shape, brokers, SecuredLoads::manyRules));
     }
@@ -38,16 +39,17 @@ final class SecuredLoads {
                 target,
                 PARTITIONS,
                 1,
-                topic -> byTurns(producer(target, topic), producer(target.by(Way.LOGIN), topic), seconds, _ -> {}));
+                topic -> byTurns(
+                        producer(target, topic), producer(target.by(SecuredAccess.LOGIN), topic), seconds, _ -> {}));
     }
 
     /// A user who may write to one topic, while there are many rules about other users and topics; against the same
     /// user while there are none.
     private static Measured manyRules(Target target, double seconds) {
-        Target user = target.by(Way.LOGIN_UNDER_RULES);
+        Target user = target.by(SecuredAccess.LOGIN_UNDER_RULES);
         return Loads.onTopic(target, PARTITIONS, 1, topic -> {
-            Collection<AclBinding> others = Rules.ofOthers(RULES, topic);
-            try (Rules rules = new Rules(target)) {
+            Collection<AclBinding> others = UsersAndAcls.ofOthers(RULES, topic);
+            try (UsersAndAcls rules = new UsersAndAcls(target)) {
                 rules.allowWriting(user, SecuredBroker.USER, topic);
                 return byTurns(producer(user, topic), producer(user, topic), seconds, many -> {
                     if (many) rules.add(others);
@@ -69,9 +71,9 @@ final class SecuredLoads {
     private static Produced byTurns(JavaProducer without, JavaProducer with, double seconds, Switch what) {
         AtomicBoolean last = new AtomicBoolean();
         try {
-            Measured measured = Turns.compare(seconds, (on, turn) -> {
+            Measured measured = AlternatingRuns.compare(seconds, (on, turn) -> {
                 if (last.getAndSet(on) != on) what.turn(on);
-                return (on ? with : without).asFastAsPossible(Turns.WARM_UP_SECONDS, turn);
+                return (on ? with : without).asFastAsPossible(AlternatingRuns.WARM_UP_SECONDS, turn);
             });
             return new Produced(measured, without.acknowledged() + with.acknowledged());
         } finally {

@@ -60,11 +60,11 @@ final class TransactionLoads {
             TransactionalProducers with = new TransactionalProducers(target, topic, LARGE_SHAPE);
             JavaProducer without = new JavaProducer(
                     target, topic, LARGE_SHAPE.recordBytes(), LARGE_SHAPE.batchBytes(), LARGE_SHAPE.lingerMs());
-            Measured measured = Turns.compare(
+            Measured measured = AlternatingRuns.compare(
                     seconds,
                     (on, turn) -> on
-                            ? with.run(Turns.WARM_UP_SECONDS, turn)
-                            : without.asFastAsPossible(Turns.WARM_UP_SECONDS, turn));
+                            ? with.run(AlternatingRuns.WARM_UP_SECONDS, turn)
+                            : without.asFastAsPossible(AlternatingRuns.WARM_UP_SECONDS, turn));
             new CommittedReader(target, topic, LARGE_PARTITIONS)
                     .checkCount(with.committedRecords() + without.acknowledged());
             topics.delete(topic);

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /// Brokers under load: where they listen and, when they run on this machine and their processes are known, which those
 /// are. `security` is what clients need to be taken there, `ways` are other ways to the same brokers.
-public record Target(String bootstrap, List<Long> pids, Map<String, String> security, Map<Way, Target> ways) {
+public record Target(String bootstrap, List<Long> pids, Map<String, String> security, Map<SecuredAccess, Target> ways) {
     public Target {
         pids = List.copyOf(pids);
         security = Map.copyOf(security);
@@ -18,7 +18,7 @@ public record Target(String bootstrap, List<Long> pids, Map<String, String> secu
         this(bootstrap, pids, Map.of(), Map.of());
     }
 
-    public Target by(Way way) {
+    public Target by(SecuredAccess way) {
         Target other = ways.get(way);
         if (other == null) throw new IllegalArgumentException(bootstrap + " has no way " + way);
         return other;

@@ -65,7 +65,7 @@ public record Pages(Path directory) {
     private record Tables(String headline, String promises, String limits, String figures) {
         static Tables of(List<Saved> saved) {
             List<Results> newestFirst =
-                    Sittings.joined(saved.stream().map(Saved::results).toList());
+                    MergedRuns.joined(saved.stream().map(Saved::results).toList());
             return new Tables(
                     new HeadlineTable(newestFirst).render(),
                     new Table(newestFirst).render(),

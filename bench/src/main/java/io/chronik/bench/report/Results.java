@@ -96,8 +96,8 @@ public final class Results {
     /// By bar that compares brokers: the ratio of each pair of runs.
     private Map<String, List<Double>> ratios() {
         Map<String, List<Double>> ratios = new TreeMap<>();
-        for (Bar bar : Bars.all()) {
-            if (!(bar.against() instanceof Bar.Against.Broker(String other))) continue;
+        for (TargetRow bar : TargetRows.all()) {
+            if (!(bar.against() instanceof TargetRow.Against.Broker(String other))) continue;
             List<Double> pairs = Statistics.ratios(
                             values(bar.caseName(), Cases.CHRONIK, bar.metric()),
                             values(bar.caseName(), other, bar.metric()))

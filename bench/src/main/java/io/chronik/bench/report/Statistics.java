@@ -31,7 +31,7 @@ record Statistics(double median, double p95, double least, double most) {
         return differences;
     }
 
-    double get(Bar.Pick pick) {
+    double get(TargetRow.Pick pick) {
         return switch (pick) {
             case MEDIAN -> median;
             case P95 -> p95;

@@ -5,7 +5,7 @@ import static io.chronik.bench.report.Numbers.number;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.probe.DiskProbe;
 import io.chronik.bench.probe.Limit;
-import io.chronik.bench.report.Bar.Against;
+import io.chronik.bench.report.TargetRow.Against;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,27 +21,28 @@ public final class Table {
     }
 
     public String render() {
-        return render(Bars.all());
+        return render(TargetRows.all());
     }
 
     /// Only the rows that were measured.
     public String renderMeasured() {
-        return render(Bars.all().stream().filter(bar -> seen(bar).isPresent()).toList());
+        return render(
+                TargetRows.all().stream().filter(bar -> seen(bar).isPresent()).toList());
     }
 
-    private String render(List<Bar> bars) {
+    private String render(List<TargetRow> bars) {
         StringBuilder out = new StringBuilder();
         out.append(
                 "| what | Chronik | compared with | result (range) | target | stretch | | measured by `./chronik bench compare` |\n");
         out.append("|---|---|---|---|---|---|---|---|\n");
-        for (Bar bar : bars) out.append(row(bar));
+        for (TargetRow bar : bars) out.append(row(bar));
         return out.toString();
     }
 
     /// Titles of the bars that were measured and not reached.
     public List<String> missed() {
         List<String> missed = new ArrayList<>();
-        for (Bar bar : Bars.all()) {
+        for (TargetRow bar : TargetRows.all()) {
             seen(bar)
                     .filter(seen -> bar.goal().isMissed(seen.value.get(bar.pick())))
                     .ifPresent(seen -> missed.add(bar.title()));
@@ -52,7 +53,7 @@ public final class Table {
     /// `own` is Chronik's median, `other` that of what it is compared with, `value` what the goal is for.
     private record Seen(Statistics own, String other, Statistics value, String commit) {}
 
-    private String row(Bar bar) {
+    private String row(TargetRow bar) {
         Optional<Seen> seen = seen(bar);
         Goal goal = bar.goal();
         List<String> cells = new ArrayList<>(List.of(bar.title()));
@@ -71,14 +72,14 @@ public final class Table {
         return "| " + String.join(" | ", cells) + " |\n";
     }
 
-    private Optional<Seen> seen(Bar bar) {
+    private Optional<Seen> seen(TargetRow bar) {
         return newestFirst.stream()
                 .map(results -> seen(bar, results))
                 .flatMap(Optional::stream)
                 .findFirst();
     }
 
-    private Optional<Seen> seen(Bar bar, Results results) {
+    private Optional<Seen> seen(TargetRow bar, Results results) {
         List<Double> own = results.values(bar.caseName(), Cases.CHRONIK, bar.metric());
         return switch (bar.against()) {
             case Against.Nothing() -> {

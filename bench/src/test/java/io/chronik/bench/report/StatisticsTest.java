@@ -18,10 +18,10 @@ class StatisticsTest {
         List<Double> values =
                 IntStream.rangeClosed(1, 100).mapToObj(i -> (double) i).toList();
 
-        assertThat(Statistics.of(values).orElseThrow().get(Bar.Pick.P95)).isEqualTo(95);
-        assertThat(Statistics.of(values.subList(0, 20)).orElseThrow().get(Bar.Pick.P95))
+        assertThat(Statistics.of(values).orElseThrow().get(TargetRow.Pick.P95)).isEqualTo(95);
+        assertThat(Statistics.of(values.subList(0, 20)).orElseThrow().get(TargetRow.Pick.P95))
                 .isEqualTo(19);
-        assertThat(Statistics.of(values).orElseThrow().get(Bar.Pick.MOST)).isEqualTo(100);
+        assertThat(Statistics.of(values).orElseThrow().get(TargetRow.Pick.MOST)).isEqualTo(100);
     }
 
     @Test

@@ -50,7 +50,7 @@ class TableTest {
     @Test
     void saysWhatWasNeverMeasured() {
         assertThat(new Table(List.of(results)).render().lines().skip(2))
-                .hasSameSizeAs(Bars.all())
+                .hasSameSizeAs(TargetRows.all())
                 .allMatch(line -> line.contains("**not measured**"));
     }
 

@@ -33,7 +33,7 @@ class ApiMatrixTest {
             35:1-5 36:0-2 37:0-3 38:1-3 39:1-2 40:1-2 41:1-3 42:0-3 43:0-2 44:0-1 45:0-1 46:0-0 47:0-0 48:0-1 49:0-1 \
             50:0-0 51:0-0 55:0-2 57:0-2 60:0-2 61:0-0 64:0-0 65:0-0 66:0-2 68:0-1 69:0-1 74:0-1 75:0-0 80:0-1 81:0-0""";
 
-    /// Advertised for the sake of old librdkafka, but gone (TrapsTest).
+    /// Advertised for the sake of old librdkafka, but gone (ProtocolPitfallsTest).
     private static final int FIRST_PRODUCE_VERSION = 3;
 
     private static final Path TABLE = Path.of("target", "api-matrix.tsv");

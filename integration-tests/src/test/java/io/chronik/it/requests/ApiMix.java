@@ -39,7 +39,7 @@ final class ApiMix {
     }
 
     Request next(long seed, RequestWriter writer, int correlationId) {
-        Dice dice = new Dice(~seed);
+        RequestRandom dice = new RequestRandom(~seed);
         int at = dice.below(total);
         for (Choice choice : choices) {
             at -= choice.weight;

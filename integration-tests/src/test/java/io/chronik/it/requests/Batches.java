@@ -21,7 +21,7 @@ final class Batches {
 
     private Batches() {}
 
-    static byte[] good(Dice dice, Conversation conversation, int topic, int partition) {
+    static byte[] good(RequestRandom dice, Conversation conversation, int topic, int partition) {
         SimpleRecord[] records = records(dice, 1 + dice.below(3));
         boolean idempotent = conversation.producerId >= 0 && dice.below(3) == 0;
         int sequence = idempotent ? conversation.nextSequence(topic, partition, records.length) : -1;
@@ -38,7 +38,7 @@ final class Batches {
                 records));
     }
 
-    static SimpleRecord[] records(Dice dice, int count) {
+    static SimpleRecord[] records(RequestRandom dice, int count) {
         SimpleRecord[] records = new SimpleRecord[count];
         for (int i = 0; i < count; i++) {
             byte[] key = ("k" + dice.below(10)).getBytes(UTF_8);
@@ -47,7 +47,7 @@ final class Batches {
         return records;
     }
 
-    static Compression codec(Dice dice) {
+    static Compression codec(RequestRandom dice) {
         return dice.below(2) == 0 ? Compression.NONE : dice.one(CODECS);
     }
 

@@ -54,7 +54,7 @@ final class Comparison {
     Differences run(long seed, long count) {
         long sent = 0;
         for (int episode = 0; sent < count; episode++) {
-            long own = Dice.seed(seed, episode);
+            long own = RequestRandom.seed(seed, episode);
             String prefix = "e" + Long.toUnsignedString(own, 36) + "-";
             try (Peer chronik = new Peer(chronikPort, prefix);
                     Peer kafka = new Peer(kafkaPort, prefix)) {
@@ -75,7 +75,7 @@ final class Comparison {
         chronik.topics();
         kafka.topics();
         for (int i = 0; i < EPISODE; i++) {
-            long own = Dice.seed(seed, i);
+            long own = RequestRandom.seed(seed, i);
             Request request = chronik.write(mix, own);
             Request same = kafka.write(mix, own);
             boolean comparable = request.answered() && !(request.repeats() && NEVER_TWICE.contains(request.key()));

@@ -54,13 +54,13 @@ final class ConfigValues {
     private static final List<Setting> METRICS =
             List.of(new Setting("interval.ms", "300000", "1"), new Setting("metrics", "", "*"));
 
-    private final Dice dice;
+    private final RequestRandom dice;
     private final Cluster cluster;
     private ConfigResource.Type type = ConfigResource.Type.TOPIC;
     private int topic;
     private Setting setting = TOPIC.get(0);
 
-    ConfigValues(Dice dice, Cluster cluster) {
+    ConfigValues(RequestRandom dice, Cluster cluster) {
         this.dice = dice;
         this.cluster = cluster;
     }

@@ -30,7 +30,7 @@ final class Differences {
 
     private static final int SHOWN = 8;
 
-    private final Reasons reasons = Reasons.read();
+    private final IntendedDifferences reasons = IntendedDifferences.read();
     private final Map<Kind, Seen> seen = new TreeMap<>(Comparator.comparing(Kind::toString));
 
     /// What is asked twice is answered twice here and once by Kafka, with one of the two codes.

@@ -16,7 +16,7 @@ final class FieldValues {
 
     private final ApiKeys key;
     private final short version;
-    private final Dice dice;
+    private final RequestRandom dice;
     private final Cluster cluster;
     private final Conversation conversation;
     private final ConfigValues configs;
@@ -30,7 +30,7 @@ final class FieldValues {
     private long topics;
     private boolean repeats;
 
-    FieldValues(ApiKeys key, short version, Dice dice, Cluster cluster, Conversation conversation) {
+    FieldValues(ApiKeys key, short version, RequestRandom dice, Cluster cluster, Conversation conversation) {
         this.key = key;
         this.version = version;
         this.dice = dice;

@@ -22,7 +22,7 @@ final class OddBatches {
 
     private OddBatches() {}
 
-    static byte @Nullable [] of(Dice dice) {
+    static byte @Nullable [] of(RequestRandom dice) {
         byte[] batch = batch(dice, RecordBatch.MAGIC_VALUE_V2);
         ByteBuffer fields = ByteBuffer.wrap(batch);
         switch (dice.below(20)) {
@@ -59,7 +59,7 @@ final class OddBatches {
     }
 
     /// What the checksum covers.
-    private static void changeChecked(ByteBuffer fields, Dice dice) {
+    private static void changeChecked(ByteBuffer fields, RequestRandom dice) {
         switch (dice.below(9)) {
             case 0 -> fields.putShort(ATTRIBUTES, (short) dice.below(8));
             case 1 -> fields.putShort(ATTRIBUTES, (short) (fields.getShort(ATTRIBUTES) | (8 << dice.below(13))));
@@ -79,7 +79,7 @@ final class OddBatches {
         }
     }
 
-    private static byte[] batch(Dice dice, byte magic) {
+    private static byte[] batch(RequestRandom dice, byte magic) {
         // Zstd came after the old formats.
         var codec = magic == RecordBatch.MAGIC_VALUE_V2 ? Batches.codec(dice) : Batches.CODECS.get(dice.below(4));
         return Batches.bytes(MemoryRecords.withRecords(magic, codec, Batches.records(dice, 1 + dice.below(3))));

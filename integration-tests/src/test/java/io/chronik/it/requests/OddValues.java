@@ -12,7 +12,7 @@ final class OddValues {
 
     private OddValues() {}
 
-    static @Nullable Object of(String kind, String field, Dice dice, Cluster cluster) {
+    static @Nullable Object of(String kind, String field, RequestRandom dice, Cluster cluster) {
         if (kind.endsWith("STRING")) {
             return text(kind, dice, cluster);
         }
@@ -25,7 +25,7 @@ final class OddValues {
         };
     }
 
-    private static @Nullable String text(String kind, Dice dice, Cluster cluster) {
+    private static @Nullable String text(String kind, RequestRandom dice, Cluster cluster) {
         if (kind.contains("NULLABLE") && dice.below(3) == 0) {
             return null;
         }
@@ -45,7 +45,7 @@ final class OddValues {
         };
     }
 
-    private static byte @Nullable [] bytes(String kind, Dice dice) {
+    private static byte @Nullable [] bytes(String kind, RequestRandom dice) {
         return switch (dice.below(4)) {
             case 0 -> kind.contains("NULLABLE") ? null : new byte[0];
             case 1 -> new byte[0];
@@ -55,7 +55,7 @@ final class OddValues {
     }
 
     /// The fields that make somebody wait or fill the disk have extremes of their own.
-    private static long number(String kind, String field, Dice dice) {
+    private static long number(String kind, String field, RequestRandom dice) {
         return switch (field) {
             case "max_wait_ms" -> dice.number(Integer.MIN_VALUE, -1, 0, 100);
             case "rebalance_timeout_ms" -> dice.number(Integer.MIN_VALUE, -1, 0, 100);
@@ -65,7 +65,7 @@ final class OddValues {
         };
     }
 
-    private static long extreme(String kind, Dice dice) {
+    private static long extreme(String kind, RequestRandom dice) {
         int bits = kind.equals("INT64") ? 64 : kind.equals("INT32") ? 32 : kind.equals("INT8") ? 8 : 16;
         long max = -1L >>> (65 - bits);
         return switch (dice.below(10)) {

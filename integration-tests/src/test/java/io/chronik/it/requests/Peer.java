@@ -31,7 +31,7 @@ final class Peer implements AutoCloseable {
     private final int port;
     private final Cluster cluster;
     private final RequestWriter writer;
-    private final Lessons lessons;
+    private final LearnedIds lessons;
     private WireClient wire;
     private Optional<FieldReport.Response> last = Optional.empty();
 
@@ -41,7 +41,7 @@ final class Peer implements AutoCloseable {
         this.cluster = new Cluster(prefix, port);
         Conversation conversation = new Conversation(0);
         this.writer = new RequestWriter(cluster, conversation);
-        this.lessons = new Lessons(cluster, conversation);
+        this.lessons = new LearnedIds(cluster, conversation);
         this.wire = connect();
     }
 

@@ -29,7 +29,7 @@ final class Pipeline implements AutoCloseable {
     private final int port;
     private final ApiMix mix;
     private final RequestWriter writer;
-    private final Lessons lessons;
+    private final LearnedIds lessons;
     private final ArrayDeque<Request> outstanding = new ArrayDeque<>();
     private final ArrayDeque<Request> history = new ArrayDeque<>();
     private @Nullable Line line;
@@ -69,7 +69,7 @@ final class Pipeline implements AutoCloseable {
         this.port = port;
         this.mix = mix;
         this.writer = new RequestWriter(cluster, conversation);
-        this.lessons = new Lessons(cluster, conversation);
+        this.lessons = new LearnedIds(cluster, conversation);
     }
 
     /// Sends the requests of these seeds and reads all answers.

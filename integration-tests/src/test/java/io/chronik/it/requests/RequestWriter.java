@@ -39,7 +39,7 @@ final class RequestWriter {
     }
 
     Request write(ApiKeys key, short version, long seed, int correlationId) {
-        Dice dice = new Dice(seed);
+        RequestRandom dice = new RequestRandom(seed);
         while (true) {
             FieldValues values = new FieldValues(key, version, dice, cluster, conversation);
             buffer.clear();
@@ -67,7 +67,7 @@ final class RequestWriter {
     }
 
     /// apiKey int16 | apiVersion int16 | correlationId int32 | clientId nullable string | tags from version 2 on
-    private void writeHeader(ApiKeys key, short version, int correlationId, Dice dice) {
+    private void writeHeader(ApiKeys key, short version, int correlationId, RequestRandom dice) {
         buffer.putShort(key.id).putShort(version).putInt(correlationId);
         Type.NULLABLE_STRING.write(buffer, clientId(dice));
         if (key.requestHeaderVersion(version) >= 2) {
@@ -75,14 +75,14 @@ final class RequestWriter {
         }
     }
 
-    private static @Nullable String clientId(Dice dice) {
+    private static @Nullable String clientId(RequestRandom dice) {
         if (!dice.odd()) {
             return "generator";
         }
         return dice.below(4) == 0 ? null : dice.one("", "é\n", "x".repeat(300));
     }
 
-    private void writeUnknownTag(Dice dice) {
+    private void writeUnknownTag(RequestRandom dice) {
         if (dice.odd()) {
             ByteUtils.writeUnsignedVarint(1, buffer);
             putTagged(9_999, new byte[dice.below(20)]);
@@ -97,7 +97,7 @@ final class RequestWriter {
         buffer.put(value);
     }
 
-    private void writeStruct(Schema schema, String name, FieldValues values, Dice dice) {
+    private void writeStruct(Schema schema, String name, FieldValues values, RequestRandom dice) {
         if (schema.isNullable()) {
             boolean absent = dice.chance(700);
             buffer.put((byte) (absent ? -1 : 1));
@@ -111,7 +111,7 @@ final class RequestWriter {
         }
     }
 
-    private void writeField(Field field, String struct, FieldValues values, Dice dice) {
+    private void writeField(Field field, String struct, FieldValues values, RequestRandom dice) {
         Type type = field.type;
         if (type instanceof Schema nested) {
             writeStruct(nested, field.name, values, dice);
@@ -124,7 +124,7 @@ final class RequestWriter {
         }
     }
 
-    private void writeTags(TaggedFields tagged, String struct, FieldValues values, Dice dice) {
+    private void writeTags(TaggedFields tagged, String struct, FieldValues values, RequestRandom dice) {
         if (tagged.fields().isEmpty() || !dice.odd()) {
             writeUnknownTag(dice);
             return;
@@ -139,7 +139,7 @@ final class RequestWriter {
         }
     }
 
-    private void writeArray(Type array, Type element, String name, FieldValues values, Dice dice) {
+    private void writeArray(Type array, Type element, String name, FieldValues values, RequestRandom dice) {
         int length = buffer.position() > LONG ? 0 : values.length(name, array.isNullable());
         boolean doubled = length > 0 && dice.odd();
         repeats |= doubled || length > FieldValues.MOST;

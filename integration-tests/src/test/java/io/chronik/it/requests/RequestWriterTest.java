@@ -60,7 +60,8 @@ class RequestWriterTest {
     @Test
     void aReasonExplainsTheCodesItNamesAndNoOthers() {
         // Given
-        Reasons reasons = new Reasons(List.of(new Reasons.Row("FETCH", "*", "NONE CORRUPT_MESSAGE")));
+        IntendedDifferences reasons =
+                new IntendedDifferences(List.of(new IntendedDifferences.Row("FETCH", "*", "NONE CORRUPT_MESSAGE")));
         List<String> none = List.of("error_code=NONE");
         List<String> other = List.of("error_code=NONE", "topics.error_code=INVALID_REQUEST");
         // Then

@@ -12,7 +12,7 @@ final class RequestsCommand {
 
     public static void main(String[] args) throws Exception {
         boolean good;
-        try (Trial trial = new Trial()) {
+        try (FuzzedNode trial = new FuzzedNode()) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(trial::close));
             good = switch (args[0]) {
                 case "run" -> run(trial, Long.parseLong(args[1]), seed(args, 2));
@@ -20,7 +20,7 @@ final class RequestsCommand {
                 case "compare" -> compare(trial, Integer.parseInt(args[1]), Long.parseLong(args[2]), seed(args, 3));
                 default -> throw new IllegalArgumentException(args[0]);
             };
-            Complaints.in(trial.node().logLines()).forEach(System.out::println);
+            LoggedErrors.in(trial.node().logLines()).forEach(System.out::println);
         }
         System.exit(good ? 0 : 1);
     }
@@ -32,17 +32,17 @@ final class RequestsCommand {
     }
 
     /// In parts, between which the node is looked at without the generator's topics.
-    private static boolean run(Trial trial, long count, long seed) throws Exception {
-        @Nullable Vitals first = null;
+    private static boolean run(FuzzedNode trial, long count, long seed) throws Exception {
+        @Nullable ProcessUsage first = null;
         for (int part = 0; part < PARTS; part++) {
             long from = System.nanoTime();
-            List<String> problems = trial.send(Dice.seed(seed, part), count / PARTS, CONNECTIONS);
+            List<String> problems = trial.send(RequestRandom.seed(seed, part), count / PARTS, CONNECTIONS);
             double seconds = (System.nanoTime() - from) / 1e9;
             problems.forEach(System.out::println);
             if (!trial.node().isAlive()) {
                 return false;
             }
-            Vitals now = trial.vitals();
+            ProcessUsage now = trial.vitals();
             System.out.printf(
                     "%d/%d: %.0f requests a second; %s%n", part + 1, PARTS, (double) count / PARTS / seconds, now);
             first = first == null ? now : first;
@@ -58,11 +58,11 @@ final class RequestsCommand {
     }
 
     /// `requests` as a failure prints them.
-    private static boolean replay(Trial trial, List<String> requests) {
+    private static boolean replay(FuzzedNode trial, List<String> requests) {
         int port = trial.node().port();
         Cluster cluster = new Cluster("", port);
         int number = Integer.parseInt(requests.get(0).split(":", 2)[0]);
-        try (Pipeline pipeline = new Pipeline(port, Trial.advertised(port), cluster, new Conversation(number))) {
+        try (Pipeline pipeline = new Pipeline(port, FuzzedNode.advertised(port), cluster, new Conversation(number))) {
             for (String request : requests) {
                 pipeline.send(Long.parseUnsignedLong(request.split(":", 2)[1], 16));
                 pipeline.history().forEach(sent -> System.out.println(sent + " " + sent.text()));
@@ -71,9 +71,9 @@ final class RequestsCommand {
         return trial.node().isAlive();
     }
 
-    private static boolean compare(Trial trial, int kafkaPort, long count, long seed) {
+    private static boolean compare(FuzzedNode trial, int kafkaPort, long count, long seed) {
         int port = trial.node().port();
-        Comparison comparison = new Comparison(port, kafkaPort, Trial.advertised(port));
+        Comparison comparison = new Comparison(port, kafkaPort, FuzzedNode.advertised(port));
         Differences differences = comparison.run(seed, count);
         System.out.println(comparison.fields());
         System.out.println("all:\n" + differences);

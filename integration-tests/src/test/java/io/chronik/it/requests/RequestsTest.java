@@ -16,7 +16,7 @@ class RequestsTest {
     @Test
     void aNodeAnswersWhateverClientsSendAndOpensItsDataAfterwards() {
         long seed = Boolean.getBoolean("it.nightly") ? System.nanoTime() : KNOWN_SEED;
-        try (Trial trial = new Trial()) {
+        try (FuzzedNode trial = new FuzzedNode()) {
             assertThat(trial.send(seed, REQUESTS, CONNECTIONS))
                     .as("seed %s", Long.toUnsignedString(seed, 16))
                     .isEmpty();

@@ -53,14 +53,14 @@ final class Traffic {
     }
 
     private void converse(int number, long end) {
-        long own = Dice.seed(seed, number + sent.get() * connections);
-        Dice bursts = new Dice(own);
+        long own = RequestRandom.seed(seed, number + sent.get() * connections);
+        RequestRandom bursts = new RequestRandom(own);
         try (Pipeline pipeline = new Pipeline(node.port(), mix, cluster, new Conversation(number))) {
             long next = 0;
             while (sent.get() < end && node.isAlive()) {
                 long[] seeds = new long[1 + (bursts.below(3) == 0 ? 0 : bursts.below(MAX_BURST))];
                 for (int i = 0; i < seeds.length; i++) {
-                    seeds[i] = Dice.seed(own, next++);
+                    seeds[i] = RequestRandom.seed(own, next++);
                 }
                 sent.addAndGet(seeds.length);
                 try {

@@ -87,7 +87,7 @@ final class SaslNode implements Node, AutoCloseable {
         return login(mechanism, SCRAM, "username=\"" + user + "\" password=\"" + password + "\"" + more);
     }
 
-    /// The token is the next one of [ShownToken].
+    /// The token is the next one of [TokenCallbackHandler].
     static Object[] bearer() {
         return login("OAUTHBEARER", BEARER, "");
     }
@@ -101,7 +101,7 @@ final class SaslNode implements Node, AutoCloseable {
             "sasl.jaas.config",
             module + " required " + options + ";",
             "sasl.login.callback.handler.class",
-            mechanism.equals("OAUTHBEARER") ? ShownToken.class.getName() : null
+            mechanism.equals("OAUTHBEARER") ? TokenCallbackHandler.class.getName() : null
         };
     }
 }

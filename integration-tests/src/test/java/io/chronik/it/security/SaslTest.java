@@ -80,7 +80,7 @@ class SaslTest {
 
     @Test
     void tokensOfAnIssuer() {
-        ShownToken.next = () -> node.tokens().of("alice", 600);
+        TokenCallbackHandler.next = () -> node.tokens().of("alice", 600);
         produceAndConsume(SaslNode.bearer());
     }
 
@@ -92,7 +92,7 @@ class SaslTest {
                 scram("SCRAM-SHA-256", "alice", "wrong-secret", ""),
                 scram("SCRAM-SHA-512", "nobody", "wrong-secret", "")))
             assertThatThrownBy(() -> describe(login)).isInstanceOf(SaslAuthenticationException.class);
-        ShownToken.next = () -> new Tokens().of("alice", 600);
+        TokenCallbackHandler.next = () -> new Tokens().of("alice", 600);
         assertThatThrownBy(() -> describe(SaslNode.bearer()))
                 .isInstanceOf(SaslAuthenticationException.class)
                 .hasMessageContaining("invalid_token");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SittingsTest {
+class MergedRunsTest {
     private static final String LONG = "sustained-1024b-64kib-12p";
     private static final Map<String, Object> HERE = Map.of("commit", "a", "cores", "2");
 
@@ -20,7 +20,7 @@ class SittingsTest {
     }
 
     private static List<Double> ratios(String name, Results... newestFirst) {
-        Results newest = Sittings.joined(List.of(newestFirst)).getFirst();
+        Results newest = MergedRuns.joined(List.of(newestFirst)).getFirst();
         return Statistics.ratios(
                 newest.values(name, "chronik", Metric.MIB_PER_SECOND),
                 newest.values(name, "kafka", Metric.MIB_PER_SECOND));

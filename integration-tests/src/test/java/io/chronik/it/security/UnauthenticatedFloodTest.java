@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /// outside it; what TLS takes beside them has no bound of its own, so the whole process is looked at.
 @Tag("node")
 @Order(1) // It mostly waits.
-class AmongStrangersTest {
+class UnauthenticatedFloodTest {
     private static final boolean NIGHTLY = Boolean.getBoolean("it.nightly");
     private static final int STRANGERS = NIGHTLY ? 13_000 : 2_400;
     private static final int ROUNDS = NIGHTLY ? 5 : 1;
@@ -69,16 +69,16 @@ class AmongStrangersTest {
             Awaitility.await("producers are warm")
                     .atMost(Duration.ofMinutes(2))
                     .until(() -> load.acknowledged() > 5_000);
-            try (Crowd first = new Crowd(address, tls)) {
+            try (UnauthenticatedFlood first = new UnauthenticatedFlood(address, tls)) {
                 first.come(STRANGERS, WINDOW);
             }
             int files = ProcFs.openFiles(node.pid());
             int threads = ProcFs.threadCount(node.pid());
-            calm.add(load.rateDuring(AmongStrangersTest::watch));
+            calm.add(load.rateDuring(UnauthenticatedFloodTest::watch));
             for (int round = 0; round < ROUNDS; round++) {
                 // When
                 double crowded;
-                try (Crowd crowd = new Crowd(address, tls)) {
+                try (UnauthenticatedFlood crowd = new UnauthenticatedFlood(address, tls)) {
                     crowded = load.rateDuring(() -> crowd.come(STRANGERS, WINDOW));
 
                     // Then: somebody new can log in among them
@@ -86,7 +86,7 @@ class AmongStrangersTest {
                     assertThat(crowd.longestStay(LONGEST_STAY)).isLessThan(LONGEST_STAY);
                     late.join();
                 }
-                calm.add(load.rateDuring(AmongStrangersTest::watch));
+                calm.add(load.rateDuring(UnauthenticatedFloodTest::watch));
                 kept.add(2 * crowded / (calm.get(round) + calm.get(round + 1)));
             }
 

@@ -15,11 +15,11 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /// What a node's process holds after a garbage collection.
-record Vitals(long heapBytes, long directBytes, long residentBytes, int threads, int openFiles) {
+record ProcessUsage(long heapBytes, long directBytes, long residentBytes, int threads, int openFiles) {
     private static final long MIB = 1 << 20;
 
     @SuppressWarnings("BanJNDI") // The other end is a node that this JVM started.
-    static Vitals of(long pid) {
+    static ProcessUsage of(long pid) {
         try {
             VirtualMachine machine = VirtualMachine.attach(Long.toString(pid));
             JMXServiceURL address = new JMXServiceURL(machine.startLocalManagementAgent());
@@ -32,14 +32,14 @@ record Vitals(long heapBytes, long directBytes, long residentBytes, int threads,
         }
     }
 
-    private static Vitals of(long pid, MBeanServerConnection node) throws IOException {
+    private static ProcessUsage of(long pid, MBeanServerConnection node) throws IOException {
         MemoryMXBean memory = ManagementFactory.getPlatformMXBean(node, MemoryMXBean.class);
         memory.gc();
         long direct = ManagementFactory.getPlatformMXBeans(node, BufferPoolMXBean.class).stream()
                 .filter(pool -> pool.getName().equals("direct"))
                 .mapToLong(BufferPoolMXBean::getMemoryUsed)
                 .sum();
-        return new Vitals(
+        return new ProcessUsage(
                 memory.getHeapMemoryUsage().getUsed(),
                 direct,
                 ProcFs.residentBytes(pid),
@@ -48,7 +48,7 @@ record Vitals(long heapBytes, long directBytes, long residentBytes, int threads,
     }
 
     /// What has grown since `before` by more than chance explains.
-    List<String> grownSince(Vitals before) {
+    List<String> grownSince(ProcessUsage before) {
         List<String> grown = new ArrayList<>();
         check(grown, "heap", before.heapBytes, heapBytes, 32 * MIB);
         check(grown, "direct buffers", before.directBytes, directBytes, 32 * MIB);

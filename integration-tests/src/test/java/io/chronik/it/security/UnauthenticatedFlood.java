@@ -12,7 +12,7 @@ import java.time.Duration;
 
 /// Connections that never log in. They come to a node from many addresses, one after the other in equal steps, and each
 /// stays as long as it may. On one thread, as all of it takes from those whom it must not disturb.
-final class Crowd implements AutoCloseable {
+final class UnauthenticatedFlood implements AutoCloseable {
     private static final int ADDRESSES = 50;
     /// Of every 100; all others say nothing.
     private static final int SLOW_HANDSHAKES = 16;
@@ -36,7 +36,7 @@ final class Crowd implements AutoCloseable {
     private long nextByteNs = System.nanoTime() + SECOND_NS;
     private long longestNs;
 
-    Crowd(InetSocketAddress node, ClientTls tls) throws IOException {
+    UnauthenticatedFlood(InetSocketAddress node, ClientTls tls) throws IOException {
         this.node = node;
         this.tls = tls;
         this.selector = Selector.open();

@@ -23,14 +23,14 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// Users of a broker and what they may do there.
-public final class Rules implements AutoCloseable {
+public final class UsersAndAcls implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 60;
     private static final int HASH_ROUNDS = 4096;
 
     private final Admin admin;
 
     /// `target` lets everybody do everything.
-    public Rules(Target target) {
+    public UsersAndAcls(Target target) {
         this.admin = admin(target);
     }
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 
 /// What an application gives Kafka's client that logs in with tokens: a new one whenever the client wants one.
-public final class ShownToken implements AuthenticateCallbackHandler {
+public final class TokenCallbackHandler implements AuthenticateCallbackHandler {
     static volatile Supplier<String> next = () -> "";
 
     private record Shown(String value, Set<String> scope, long lifetimeMs, String principalName, Long startTimeMs)

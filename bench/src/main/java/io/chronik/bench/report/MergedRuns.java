@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 
 /// Five pairs of all sustained loads take two hours, so they may be measured in several sittings: the pairs of one
 /// commit on one kind of machine add up.
-final class Sittings {
+final class MergedRuns {
     private static final List<String> SAME =
             List.of("commit", "processor", "cores", "memory", "kernel", "fileSystem", "java", "secondsOfARun");
 
-    private Sittings() {}
+    private MergedRuns() {}
 
     /// Each of the results, its sustained loads with the pairs of all sittings.
     static List<Results> joined(List<Results> all) {

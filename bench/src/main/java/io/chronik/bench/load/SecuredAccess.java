@@ -1,7 +1,7 @@
 package io.chronik.bench.load;
 
 /// How a client comes to a broker when it does not come plainly and without a name.
-public enum Way {
+public enum SecuredAccess {
     /// With TLS, without a name.
     TLS,
     /// With a password and without TLS, as a user who may do everything.

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
-import io.chronik.bench.report.Bar.Against;
+import io.chronik.bench.report.TargetRow.Against;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class BarsTest {
+class TargetRowsTest {
     private static List<String> brokersOf(String caseName) {
         return Cases.all().stream()
                 .filter(each -> each.name().equals(caseName))
@@ -19,13 +19,13 @@ class BarsTest {
 
     @Test
     void everyRowHasACaseThatMeasuresIt() {
-        assertThat(Bars.all())
+        assertThat(TargetRows.all())
                 .allSatisfy(bar -> assertThat(brokersOf(bar.caseName())).contains(Cases.CHRONIK));
     }
 
     @Test
     void everyComparisonHasItsBroker() {
-        assertThat(Bars.all()).allSatisfy(bar -> {
+        assertThat(TargetRows.all()).allSatisfy(bar -> {
             switch (bar.against()) {
                 case Against.Broker(String name) ->
                     assertThat(brokersOf(bar.caseName())).contains(name);
@@ -41,13 +41,15 @@ class BarsTest {
 
     @Test
     void noTwoRowsSayTheSame() {
-        assertThat(Bars.all()).extracting(bar -> bar.title() + bar.against()).doesNotHaveDuplicates();
+        assertThat(TargetRows.all())
+                .extracting(bar -> bar.title() + bar.against())
+                .doesNotHaveDuplicates();
     }
 
     @Test
     void oneIsNotCountedAsMany() {
-        assertThat(Bars.all())
-                .extracting(Bar::title)
+        assertThat(TargetRows.all())
+                .extracting(TargetRow::title)
                 .noneMatch(title -> title.matches("(.* )?1 (partitions|producers)\\b.*"));
     }
 }

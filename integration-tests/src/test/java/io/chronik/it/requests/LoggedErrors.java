@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// The errors that a node has logged, each kind once with how often: ids, numbers and names left out.
-final class Complaints {
+final class LoggedErrors {
     private static final Pattern PARTICULARS = Pattern.compile("[\\w-]{22}(-\\d+)?|-?\\d+|/\\S+");
 
-    private Complaints() {}
+    private LoggedErrors() {}
 
     static List<String> in(List<String> logLines) {
         Map<String, Integer> counts = new TreeMap<>();

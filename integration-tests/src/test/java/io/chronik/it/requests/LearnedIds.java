@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /// What answers teach: ids, members, epochs and offsets that later requests name.
-record Lessons(Cluster cluster, Conversation conversation) {
+record LearnedIds(Cluster cluster, Conversation conversation) {
 
     void learn(ApiMessage answer) {
         switch (answer) {

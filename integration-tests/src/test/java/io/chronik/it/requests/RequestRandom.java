@@ -4,13 +4,13 @@ import java.util.List;
 
 /// Chance from one seed: the same throws in every JVM. How odd a request becomes is thrown first: most are valid, some
 /// have a field or two that are not, a few are mostly odd.
-final class Dice {
+final class RequestRandom {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
     private final int oddPerMille;
     private long state;
 
-    Dice(long seed) {
+    RequestRandom(long seed) {
         state = seed;
         int kind = below(10);
         oddPerMille = kind < 6 ? 0 : kind < 9 ? 80 : 400;

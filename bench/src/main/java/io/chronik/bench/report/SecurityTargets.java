@@ -10,23 +10,23 @@ import static io.chronik.bench.report.Goal.atMost;
 import java.util.List;
 
 /// What the project promises of TLS, logins and rules, row by row.
-final class SecuredBars {
-    private SecuredBars() {}
+final class SecurityTargets {
+    private SecurityTargets() {}
 
-    static void addTo(List<Bar> bars) {
+    static void addTo(List<TargetRow> bars) {
         tls(bars, "TLS, 1024 B records, batch 64 KiB, 12 partitions: ", "tls-produce-1024b-64kib-12p");
         tls(bars, "TLS, consume 2 GiB, warm: ", "tls-consume-2gib");
         ofBefore(bars, "SASL without TLS, against no authentication: ", "sasl-produce-1024b-64kib-12p");
         ofBefore(bars, "1,000 ACLs, against one: ", "acls-produce-1024b-64kib-12p");
     }
 
-    private static void tls(List<Bar> bars, String what, String name) {
-        bars.add(Bar.kafka(what + "MiB/s", name, MIB_PER_SECOND, atLeast(1)));
-        bars.add(Bar.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, atMost(0.8)));
+    private static void tls(List<TargetRow> bars, String what, String name) {
+        bars.add(TargetRow.kafka(what + "MiB/s", name, MIB_PER_SECOND, atLeast(1)));
+        bars.add(TargetRow.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, atMost(0.8)));
     }
 
-    private static void ofBefore(List<Bar> bars, String what, String name) {
-        bars.add(Bar.alone(what + "MiB/s, ratio", name, RATE_RATIO, atLeast(0.98)));
-        bars.add(Bar.alone(what + "broker CPU s per GiB, ratio", name, CPU_RATIO, new Goal.Told()));
+    private static void ofBefore(List<TargetRow> bars, String what, String name) {
+        bars.add(TargetRow.alone(what + "MiB/s, ratio", name, RATE_RATIO, atLeast(0.98)));
+        bars.add(TargetRow.alone(what + "broker CPU s per GiB, ratio", name, CPU_RATIO, new Goal.Told()));
     }
 }

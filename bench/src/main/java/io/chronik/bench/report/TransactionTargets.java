@@ -9,32 +9,33 @@ import static io.chronik.bench.report.Goal.atMost;
 import java.util.List;
 
 /// What the project promises of transactions, row by row.
-final class TransactionBars {
+final class TransactionTargets {
     private static final Goal TOLD = new Goal.Told();
 
-    private TransactionBars() {}
+    private TransactionTargets() {}
 
-    static void addTo(List<Bar> bars) {
+    static void addTo(List<TargetRow> bars) {
         for (int partitions : new int[] {1, 12}) {
             small(bars, 1, partitions, atLeast(0.5));
             small(bars, 8, partitions, TOLD);
             small(bars, 64, partitions, atLeast(1));
         }
-        bars.add(Bar.alone(
+        bars.add(TargetRow.alone(
                 "transactions of 100 MiB on 12 partitions, against no transactions: MiB/s, ratio",
                 "transactions-large-1024b-64kib-12p",
                 RATE_RATIO,
                 atLeast(0.95)));
-        bars.add(Bar.fsyncsMore(
+        bars.add(TargetRow.fsyncsMore(
                 "from commit to read_committed reader: p99 ms; more, in fsyncs",
                 "transactions-visible",
                 P99_MS,
                 atMost(3)));
     }
 
-    private static void small(List<Bar> bars, int producers, int partitions, Goal goal) {
+    private static void small(List<TargetRow> bars, int producers, int partitions, Goal goal) {
         String what = producers + (producers == 1 ? " producer" : " producers") + " of transactions of 10 records, "
                 + partitions + (partitions == 1 ? " partition" : " partitions") + ": transactions/s";
-        bars.add(Bar.kafka(what, "transactions-" + producers + "-on-" + partitions, TRANSACTIONS_PER_SECOND, goal));
+        bars.add(TargetRow.kafka(
+                what, "transactions-" + producers + "-on-" + partitions, TRANSACTIONS_PER_SECOND, goal));
     }
 }

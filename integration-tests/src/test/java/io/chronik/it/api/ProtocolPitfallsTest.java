@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The twelve traps of the Kafka protocol that a clone falls into, one test each, in the order of the reference.
 @Tag("node")
-class TrapsTest {
+class ProtocolPitfallsTest {
     private static final Node NODE = Nodes.shared();
 
     private static Set<Short> advertisedKeys() {
@@ -407,7 +407,8 @@ class TrapsTest {
     }
 
     private static List<String> knownTopicConfigs() throws IOException {
-        try (var in = Objects.requireNonNull(TrapsTest.class.getResourceAsStream("/kafka-4.4.0-topic-configs.txt"))) {
+        try (var in = Objects.requireNonNull(
+                ProtocolPitfallsTest.class.getResourceAsStream("/kafka-4.4.0-topic-configs.txt"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }

@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Headline figures of which this Chronik has lost more than a third against another one, in every pair of runs: a busy
 /// machine spoils some pairs, and a change of the code all of them.
-public record Losses(Results results) {
+public record Regressions(Results results) {
     /// The other one, as a broker of the results.
     public static final String BEFORE = "before";
 

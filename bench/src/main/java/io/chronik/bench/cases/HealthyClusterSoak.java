@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// Nothing may happen to a healthy cluster, however busy it is: no election of the quorum or of a partition, nobody
 /// fenced, nobody out of sync.
-final class Quiet {
+final class HealthyClusterSoak {
     private static final int PARTITIONS = 12;
 
     /// So that an hour fits on the disk.
     private static final Map<String, String> BOUNDED =
             Map.of("min.insync.replicas", "2", "retention.bytes", "67108864", "segment.bytes", "16777216");
 
-    private Quiet() {}
+    private HealthyClusterSoak() {}
 
     /// Elections are differences of epochs, so that none is missed; the rest is looked at every second.
     static Case.LifecycleRun under(int minutes) {

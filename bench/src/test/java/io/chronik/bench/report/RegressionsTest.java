@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class LossesTest {
+class RegressionsTest {
     /// Against 300 in each pair.
     private static List<String> lost(String caseName, String metric, double... runs) {
         Results results = new Results(Map.of());
         for (double run : runs) {
-            results.add(caseName, Losses.BEFORE, Measured.of(metric, 300));
+            results.add(caseName, Regressions.BEFORE, Measured.of(metric, 300));
             results.add(caseName, Cases.CHRONIK, Measured.of(metric, run));
         }
-        return new Losses(results).of(caseName);
+        return new Regressions(results).of(caseName);
     }
 
     @Test

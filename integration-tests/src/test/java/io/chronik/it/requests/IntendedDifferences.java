@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The differences from Kafka that are meant, from `differences.tsv`.
-record Reasons(List<Row> rows) {
+record IntendedDifferences(List<Row> rows) {
     private static final String ANY = "*";
 
     /// Codes have a blank between them; an answer has some of them.
@@ -25,9 +25,10 @@ record Reasons(List<Row> rows) {
         }
     }
 
-    static Reasons read() {
-        try (InputStream file = Objects.requireNonNull(Reasons.class.getResourceAsStream("differences.tsv"))) {
-            return new Reasons(new String(file.readAllBytes(), UTF_8)
+    static IntendedDifferences read() {
+        try (InputStream file =
+                Objects.requireNonNull(IntendedDifferences.class.getResourceAsStream("differences.tsv"))) {
+            return new IntendedDifferences(new String(file.readAllBytes(), UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> line.split("\t", -1))

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
 /// A node of its own under generated requests, with a healthy client beside them.
-final class Trial implements AutoCloseable {
+final class FuzzedNode implements AutoCloseable {
     private final Path directory = TempDirs.create("chronik-requests");
 
     /// Members that say nothing are gone soon: others wait for them.
@@ -56,14 +56,14 @@ final class Trial implements AutoCloseable {
     }
 
     /// What the node holds when the generator's topics are gone.
-    Vitals vitals() throws Exception {
+    ProcessUsage vitals() throws Exception {
         try (Admin admin = Clients.admin(node)) {
             List<String> topics = admin.listTopics().names().get().stream()
                     .filter(topic -> !topic.startsWith("neighbour"))
                     .toList();
             admin.deleteTopics(topics).all().get();
         }
-        return Vitals.of(node.pid());
+        return ProcessUsage.of(node.pid());
     }
 
     /// Fails when the data directory does not open again.

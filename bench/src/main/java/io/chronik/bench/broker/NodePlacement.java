@@ -8,30 +8,31 @@ import java.util.stream.Stream;
 /// Which node of how many this one is; ids count from 1. Clients connect to a node's port, other nodes to the next one.
 /// `namespace` is what its start command is an argument of, empty on the machine itself. `listeners` are more for
 /// clients, as NAME://host:port.
-public record Seat(int id, List<String> hosts, List<Integer> ports, List<String> namespace, List<String> listeners) {
+public record NodePlacement(
+        int id, List<String> hosts, List<Integer> ports, List<String> namespace, List<String> listeners) {
     private static final String LOOPBACK = "127.0.0.1";
 
-    public Seat {
+    public NodePlacement {
         hosts = List.copyOf(hosts);
         ports = List.copyOf(ports);
         namespace = List.copyOf(namespace);
         listeners = List.copyOf(listeners);
     }
 
-    public Seat(int id, List<String> hosts, List<Integer> ports, List<String> namespace) {
+    public NodePlacement(int id, List<String> hosts, List<Integer> ports, List<String> namespace) {
         this(id, hosts, ports, namespace, List.of());
     }
 
-    static Seat alone(int port) {
+    static NodePlacement alone(int port) {
         return onLoopback(1, List.of(port));
     }
 
-    static Seat onLoopback(int id, List<Integer> ports) {
-        return new Seat(id, ports.stream().map(port -> LOOPBACK).toList(), ports, List.of());
+    static NodePlacement onLoopback(int id, List<Integer> ports) {
+        return new NodePlacement(id, ports.stream().map(port -> LOOPBACK).toList(), ports, List.of());
     }
 
-    Seat with(List<String> more) {
-        return new Seat(id, hosts, ports, namespace, more);
+    NodePlacement with(List<String> more) {
+        return new NodePlacement(id, hosts, ports, namespace, more);
     }
 
     /// All for clients, as the setting `listeners` has them.

@@ -7,13 +7,13 @@ import java.util.List;
 
 /// What something costs, where some percent are looked for: one broker without it, with, with, without, and so on. What
 /// drifts comes to both alike.
-final class Turns {
+final class AlternatingRuns {
     /// Of a turn: connections, a login, metadata, and until the sender runs smoothly.
     static final double WARM_UP_SECONDS = 0.3;
 
     private static final int PAIRS = 4;
 
-    private Turns() {}
+    private AlternatingRuns() {}
 
     interface Turn {
         Measured take(boolean with, double seconds);

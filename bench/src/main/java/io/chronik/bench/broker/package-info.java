@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.bench.broker;
+
+import org.jspecify.annotations.NullMarked;

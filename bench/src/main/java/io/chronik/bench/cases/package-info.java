@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.bench.cases;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.bench.load;
+
+import org.jspecify.annotations.NullMarked;

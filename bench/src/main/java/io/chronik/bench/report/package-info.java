@@ -1,0 +1,4 @@
+@NullMarked
+package io.chronik.bench.report;
+
+import org.jspecify.annotations.NullMarked;
