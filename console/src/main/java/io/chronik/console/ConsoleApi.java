@@ -21,7 +21,8 @@ final class ConsoleApi {
 
     /// Only handlers call `node`, because the routes may be built while the node is still starting.
     static List<Route> routes(Router router, Supplier<ServingContext> node, boolean isReadOnly) {
-        ClientPool clients = new ClientPool(user -> node.get().way().clientProperties(user));
+        ClientPool clients =
+                new ClientPool(user -> node.get().cluster().client().clientProperties(user));
         return Stream.of(
                         new SessionRoutes(router, node, isReadOnly).routes(),
                         new ClusterRoutes(clients, node).routes(),
@@ -29,7 +30,7 @@ final class ConsoleApi {
                         new RecordRoutes(
                                         clients,
                                         router.buffers(),
-                                        () -> node.get().producedBytes().getAsLong())
+                                        () -> node.get().node().metrics().producedBytes())
                                 .routes(),
                         new GroupRoutes(clients).routes(),
                         new TransactionRoutes(clients).routes(),

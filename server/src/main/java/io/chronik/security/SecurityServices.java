@@ -18,6 +18,8 @@ import io.chronik.server.config.sasl.SaslConfigParser;
 import io.chronik.server.config.sasl.SaslListeners;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
+import io.chronik.server.http.auth.UserDirectory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.listener.ListenerSecurity;
@@ -29,12 +31,13 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.jspecify.annotations.Nullable;
 
-/// Creates a node's authorizer, authenticator and quotas, and keeps them up to date with the metadata. Close it after
-/// the client listeners. Thread-safe.
+/// Creates a node's authorizer, authenticator and quotas, and keeps them up to date with the metadata. Close it
+/// after the client listeners. Thread-safe.
 public final class SecurityServices implements NodeSecurity, AutoCloseable {
     private final NodeSettings settings;
     private final SaslListeners sasl;
     private final NodeTls tls;
+    private final MetadataService metadata;
     private final RequestAuthorizer authorizer;
     private final NodeAuthenticator authenticator;
     private final ClientQuotas clientQuotas;
@@ -53,6 +56,7 @@ public final class SecurityServices implements NodeSecurity, AutoCloseable {
         this.settings = config.settings();
         this.sasl = sasl;
         this.tls = tls;
+        this.metadata = metadata;
         this.authorizer = new RequestAuthorizer(
                 settings,
                 table,
@@ -98,8 +102,14 @@ public final class SecurityServices implements NodeSecurity, AutoCloseable {
         return authorizer.isEnabled();
     }
 
-    public NodeAuthenticator authenticator() {
-        return authenticator;
+    @Override
+    public MonitoringAuthorizer monitoringAuthorizer() {
+        return authorizer.pages(authenticator::byPassword);
+    }
+
+    @Override
+    public UserDirectory httpUsers() {
+        return new HttpUsers(authenticator, authorizer, metadata::image);
     }
 
     @Override

@@ -161,7 +161,7 @@ class MovedClusterTest {
     }
 
     private ClusterImage image() {
-        return running.getFirst().inside().image().get();
+        return running.getFirst().context().image();
     }
 
     private static ServerSocketChannel listenAt(int port) throws IOException {

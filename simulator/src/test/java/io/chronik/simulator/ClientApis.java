@@ -1,39 +1,43 @@
 package io.chronik.simulator;
 
+import io.chronik.base.Lazy;
 import io.chronik.coordinators.CoordinatorLog;
+import io.chronik.groups.GroupsFeature;
+import io.chronik.groups.api.GroupApis;
 import io.chronik.groups.coordinator.GroupSettings;
-import io.chronik.groups.coordinator.Groups;
 import io.chronik.groups.coordinator.LaneGroups;
+import io.chronik.groups.monitoring.GroupTimelines;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.api.records.ProduceHandler;
 import io.chronik.server.api.records.ProduceMeter;
+import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.chronik.server.peer.PeerNetwork;
-import io.chronik.server.wiring.NodeCoordinators;
 import io.chronik.simulator.environment.SimulatedProcess;
+import io.chronik.transactions.TransactionsFeature;
+import io.chronik.transactions.api.TransactionApis;
 import io.chronik.transactions.coordinator.LaneTransactions;
-import io.chronik.transactions.coordinator.MarkerWriter;
-import io.chronik.transactions.coordinator.ProducerIds;
 import io.chronik.transactions.coordinator.TransactionMeter;
 import io.chronik.transactions.coordinator.TransactionSettings;
-import io.chronik.transactions.coordinator.Transactions;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/// What the clients of groups and transactions ask of a process, put together as `Node` does it.
+/// The group, transaction and Produce APIs of a simulated node. The features register them as they do in a real
+/// node; only their coordinators run on lanes instead of threads.
 public final class ClientApis {
     private static final GroupSettings GROUPS = GroupSettings.of(Map.of("offsets.commit.timeout.ms", "400"));
     private static final TransactionSettings TRANSACTIONS = TransactionSettings.of(Map.of());
@@ -62,28 +66,43 @@ public final class ClientApis {
             TopicSettingsSource topics,
             PeerNetwork peers) {
         AdvertisedAddress addresses = (node, _) -> Optional.of(new AdvertisedAddress.Endpoint("node-" + node, 9092));
-        NodeCoordinators coordinators = new NodeCoordinators(
-                new NodeCoordinators.Ground(
-                        nodeId,
-                        metadata,
-                        registry,
-                        topics,
-                        peers,
-                        addresses,
-                        TransactionMeter.NONE,
-                        _ -> process.quietLane(),
-                        process.quietLane()::execute),
-                new Machines(nodeId, process));
-        coordinators.elections().forEach(registry::addLeadershipListener);
-        Map<ApiKeys, ApiHandler> ofClients = new TreeMap<>(coordinators.handlers());
+        Coordinators coordinators = Coordinators.onReplicas(
+                nodeId, metadata, registry, topics, process.quietLane(), process.quietLane()::execute);
+        CoordinatorLog log = new WaitingLog(process, coordinators.log());
+        ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
+        GroupsFeature.register(
+                apis,
+                coordinators,
+                new Lazy<>(() -> new GroupApis(
+                        LaneGroups.on(nodeId, GROUPS, log, process::quietLane, process.slowLane()),
+                        new GroupTimelines(),
+                        coordinators,
+                        metadata)));
+        TransactionsFeature.register(
+                apis,
+                coordinators,
+                new Lazy<>(() -> new TransactionApis(
+                        new TransactionApis.Context(
+                                nodeId,
+                                metadata,
+                                registry,
+                                coordinators,
+                                peers,
+                                _ -> process.quietLane(),
+                                TransactionMeter.NONE),
+                        (ids, markers, version) -> LaneTransactions.on(
+                                TRANSACTIONS, log, ids, markers, version, process::quietLane, process.slowLane()))));
+        ApiRegistry.Handlers handlers = apis.freeze();
+        Map<ApiKeys, ApiHandler> ofClients = new TreeMap<>(handlers.forClients());
+        ofClients.put(ApiKeys.FIND_COORDINATOR, coordinators.findCoordinatorHandler(addresses));
         ofClients.put(
                 ApiKeys.PRODUCE,
                 new ProduceHandler(
                         new PartitionLookup(metadata, registry),
                         new LeaderHints(metadata::image, addresses),
-                        coordinators.gate(),
+                        coordinators.verifier(),
                         new NoMeter()));
-        return new ClientApis(ofClients, coordinators.handlersOfNodes(), coordinators::close);
+        return new ClientApis(ofClients, handlers.forNodes(), coordinators::close);
     }
 
     public void serve(ClientRequest request) {
@@ -103,27 +122,6 @@ public final class ClientApis {
     void close() {
         open = false;
         close.run();
-    }
-
-    /// On lanes.
-    private record Machines(int nodeId, SimulatedProcess process) implements NodeCoordinators.Machines {
-        @Override
-        public Groups groups(CoordinatorLog log) {
-            return LaneGroups.on(nodeId, GROUPS, new WaitingLog(process, log), process::quietLane, process.slowLane());
-        }
-
-        @Override
-        public Transactions transactions(
-                CoordinatorLog log, ProducerIds ids, MarkerWriter markers, IntSupplier version) {
-            return LaneTransactions.on(
-                    TRANSACTIONS,
-                    new WaitingLog(process, log),
-                    ids,
-                    markers,
-                    version,
-                    process::quietLane,
-                    process.slowLane());
-        }
     }
 
     private record NoMeter() implements ProduceMeter {

@@ -17,18 +17,16 @@ import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
-import io.chronik.server.controller.DirectControllerChannel;
-import io.chronik.server.controller.ForwardingMetadata;
 import io.chronik.server.liveness.LoadMonitor;
 import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.membership.SessionSettings;
 import io.chronik.server.net.ClientRequest;
-import io.chronik.server.partitions.LostReplicaReport;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicationMeter;
+import io.chronik.server.wiring.ClusterMember;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.environment.VirtualSyncer;
@@ -187,9 +185,9 @@ public final class SimulatedNode {
         private final ControllerService controller;
         private final Map<ApiKeys, ApiHandler> handlers;
         private final SimulatedPeers peers;
+        private final ClusterMember member;
         private final ControllerSession session;
         private final IsrProposals isrProposals;
-        private final LostReplicaReport lostReplicas;
         private final PartitionRegistry registry;
         private final ClientApis clientApis;
         private final List<PeerWire> accepted = new ArrayList<>();
@@ -198,7 +196,6 @@ public final class SimulatedNode {
         private final @Nullable PartitionView[] seen =
                 new PartitionView[cluster.topics().count()];
         private final @Nullable Partition[] watched = new Partition[seen.length];
-        private boolean entered;
         private boolean leaving;
 
         RunningNode(int incarnation) {
@@ -226,11 +223,9 @@ public final class SimulatedNode {
             handlers.putAll(new InternalControllerHandlers(controller).handlers());
             this.peers = new SimulatedPeers(
                     cluster, id, process, chance, load.loadAware().on(process.exactLane()));
-            this.session = session(Math.max(-1, cluster.quorum().lastIndexAfter(storedEntries)));
-            DirectControllerChannel channel = new DirectControllerChannel(process.quietLane(), peers, metadata);
-            this.isrProposals =
-                    new IsrProposals(id, session::epoch, channel, process.quietLane(), ReplicationMeter.NONE);
-            this.lostReplicas = new LostReplicaReport(id, session::epoch, channel);
+            this.member = member(Math.max(-1, cluster.quorum().lastIndexAfter(storedEntries)));
+            this.session = member.session();
+            this.isrProposals = member.isrProposals(ReplicationMeter.NONE);
             this.registry = new PartitionRegistry(
                     id,
                     store,
@@ -241,18 +236,12 @@ public final class SimulatedNode {
                     this,
                     MAX_LAG_MS);
             this.clientApis = cluster.topics().hasCoordinators()
-                    ? ClientApis.of(
-                            id,
-                            process,
-                            new ForwardingMetadata(id, controller, channel, image, registry::settled),
-                            registry,
-                            cluster.topics(),
-                            peers)
+                    ? ClientApis.of(id, process, member.metadata(registry), registry, cluster.topics(), peers)
                     : ClientApis.none();
             handlers.putAll(clientApis.ofNodes());
         }
 
-        private ControllerSession session(long recoveredIndex) {
+        private ClusterMember member(long recoveredIndex) {
             SessionSettings settings = new SessionSettings(
                     id,
                     CLUSTER_ID,
@@ -263,10 +252,14 @@ public final class SimulatedNode {
                     recoveredIndex,
                     HEARTBEAT_MS,
                     SESSION_MS);
-            return new ControllerSession(
-                    settings, process.quietLane(), load.loadAware(), peers, metadata, this, fatal -> {
-                        throw new SimulationFailure("node " + id + " can't go on: " + fatal);
-                    });
+            return new ClusterMember(
+                    settings,
+                    new ClusterMember.Quorum(controller, image, metadata),
+                    new ClusterMember.Environment(
+                            peers, process.quietLane(), _ -> process.quietLane(), load.loadAware(), fatal -> {
+                                throw new SimulationFailure("node " + id + " can't go on: " + fatal);
+                            }),
+                    this);
         }
 
         private final class LogBackground implements SimulatedLogs.Background {
@@ -353,14 +346,13 @@ public final class SimulatedNode {
             return partition(index).map(partition -> new Replica(index, SimulatedNode.this, incarnation, partition));
         }
 
-        // ---- As Membership and Node do ----
+        // ---- Start and stop ----
 
         private void begin() {
             load.start();
-            controller.onControllerChange(session::onLeader);
             controller.probeNodesWith(this::probe);
             metadata.begin(controller);
-            var _ = session.start();
+            var _ = member.register(registry);
             process.every(40, registry.maintenance()::checkIsrs);
             process.every(150, registry.maintenance()::writeHighWatermarks);
             process.every(200, registry.maintenance()::deleteOldSegments);
@@ -368,13 +360,7 @@ public final class SimulatedNode {
         }
 
         @Override
-        public void onRegistered(long nodeEpoch) {
-            if (entered) return;
-            entered = true;
-            var _ = registry.enter(image, nodeEpoch)
-                    .thenCompose(_ -> registry.reportLost(lostReplicas))
-                    .thenRun(session::onReplicasOpen);
-        }
+        public void onRegistered(long nodeEpoch) {}
 
         @Override
         public void onServing(boolean serving) {

@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A program of its own that the launcher runs once per build and JVM, so that the JVM can archive the classes that a
-/// start, a recovery and a fail-over need (`-XX:AOTCacheOutput`): a node by itself, which starts again as if it had
-/// been killed, then a cluster of three that loses one and gets it back, on free ports, and each command against them.
-/// Leaves nothing behind.
+/// A program of its own that the launcher runs once per build and JVM, so that the JVM can archive the classes that
+/// a start, a recovery and a fail-over need (`-XX:AOTCacheOutput`): a node by itself, which starts again as if it
+/// had been killed, then a cluster of three that loses one and gets it back, on free ports, and each command
+/// against them. Leaves nothing behind.
 final class NodeRehearsal {
     private static final List<String> SETTINGS =
             List.of("num.partitions=1", "offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0");
@@ -125,7 +125,7 @@ final class NodeRehearsal {
                     .join();
             commands.run(bootstrap(nodes.element()));
             Node lost = nodes.remove();
-            int id = lost.inside().config().nodeId();
+            int id = lost.context().config().nodeId();
             lost.close();
             commands.runWithoutOne(bootstrap(nodes.element()));
             inThread(() -> nodes.add(start(id, founders, ports.get(id - 1))))

@@ -4,7 +4,7 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.Version;
 import io.chronik.cli.seed.Demo;
-import io.chronik.console.Console;
+import io.chronik.console.ConsoleFeature;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.Node;
@@ -20,12 +20,12 @@ import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/// A node as the process's only purpose: started, announced, stopped by a signal, or ended at once by a fatal failure.
+/// A node as the process's only purpose: started, announced, stopped by a signal, or ended at once by a fatal
+/// failure.
 ///
 /// Exit codes: 0 after a clean stop, 1 when it could not start or had to end.
 public final class NodeProcess {
@@ -33,7 +33,6 @@ public final class NodeProcess {
     private final PrintWriter out;
     private final Consumer<ServingContext> seeding;
     private final boolean hasDemo;
-    private final Optional<Console> console;
     /// For the shutdown hook, which also runs when a start has failed.
     private volatile boolean starting = true;
 
@@ -46,7 +45,6 @@ public final class NodeProcess {
         this.hasDemo = hasDemo;
         this.config = config;
         this.out = out;
-        this.console = Console.of(config);
     }
 
     /// All of a start and of a stop, in a process that goes on: for the archive of classes.
@@ -78,24 +76,24 @@ public final class NodeProcess {
     }
 
     private void open(Node started, long startedNs) {
-        console.ifPresent(pages -> pages.onStarted(started.inside()));
-        seeding.accept(started.inside());
+        seeding.accept(started.context());
         if (hasDemo) {
             Impersonation anybody =
                     new Impersonation(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "chronik");
-            Demo made = new Demo(started.inside().way().clientProperties(anybody));
+            Demo made = new Demo(started.context().cluster().client().clientProperties(anybody));
             made.prepare();
             demo = made;
         }
         announce(started, startedNs);
-        if (console.isPresent())
-            started.httpAddress().ifPresent(address -> out.println("Console: " + consoleAt(address, started.inside())));
+        if (new ConsoleFeature().isEnabled(config.settings()))
+            started.httpAddress()
+                    .ifPresent(address -> out.println("Console: " + consoleAt(address, started.context())));
         if (hasDemo) out.println("Demo: " + Demo.WHAT);
         out.flush();
     }
 
-    private String consoleAt(HostPort address, ServingContext inside) {
-        boolean secured = SecurityMode.of(inside.image().get().configOf(ClusterImage.ALL_NODES))
+    private String consoleAt(HostPort address, ServingContext serving) {
+        boolean secured = SecurityMode.of(serving.image().configOf(ClusterImage.ALL_NODES))
                 .equals(SecurityMode.REQUIRED);
         return (secured || config.httpIsEncrypted() ? "https://" : "http://")
                 + (address.isWildcard() ? new HostPort("localhost", address.port()) : address);
@@ -120,11 +118,7 @@ public final class NodeProcess {
 
     private Node start() {
         try {
-            Node started = Node.start(
-                    config,
-                    _ -> end(),
-                    UnaryOperator.identity(),
-                    router -> console.ifPresent(pages -> pages.addRoutes(router)));
+            Node started = Node.start(config, _ -> end());
             node = started;
             return started;
         } catch (StartFailure failure) {
@@ -161,8 +155,8 @@ public final class NodeProcess {
         }
     }
 
-    /// In the shutdown hook. Halts, because the JVM would otherwise report the signal as a failure (143). A node that
-    /// still starts, or waits for its cluster, has accepted nothing: it ends as it is.
+    /// In the shutdown hook. Halts, because the JVM would otherwise report the signal as a failure (143). A node
+    /// that still starts, or waits for its cluster, has accepted nothing: it ends as it is.
     private void stop() {
         Optional.ofNullable(demo).ifPresent(Demo::stop);
         Node running = node;

@@ -8,6 +8,7 @@ import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.feature.Features;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.logging.JavaLogging;
 import io.chronik.server.logging.LogFormat;
@@ -209,7 +210,7 @@ public final class StartCommand implements Callable<Integer> {
                 cluster.getValue(),
                 join.getValue());
         try {
-            return new NodeConfigLoader(new KafkaConfigCatalog())
+            return new NodeConfigLoader(new KafkaConfigCatalog(), Features.discover()::checkSettings)
                     .load(config.getValue(), environment, settings(), flags);
         } catch (ConfigProblem problem) {
             PrintWriter err = spec.commandLine().getErr();

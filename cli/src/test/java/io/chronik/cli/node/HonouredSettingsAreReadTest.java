@@ -3,7 +3,7 @@ package io.chronik.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
-import io.chronik.console.Console;
+import io.chronik.console.ConsoleFeature;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.ClusterConfig;
@@ -34,8 +34,8 @@ import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// A setting that the tables call honoured is not reported at the start, so something must read it. This looks for the
-/// reader in the compiled classes of a node.
+/// A setting that the tables call honoured is not reported at the start, so something must read it. This looks for
+/// the reader in the compiled classes of a node.
 class HonouredSettingsAreReadTest {
     /// These classes name settings only to check them or to relate them to each other.
     private static final Set<String> NOT_READERS = Set.of(
@@ -54,7 +54,7 @@ class HonouredSettingsAreReadTest {
     @BeforeAll
     static void readClasses() throws IOException, URISyntaxException {
         for (Class<?> ofModule :
-                List.of(NodeConfig.class, KafkaConfigCatalog.class, TransactionSettings.class, Console.class)) {
+                List.of(NodeConfig.class, KafkaConfigCatalog.class, TransactionSettings.class, ConsoleFeature.class)) {
             Path module = Path.of(
                     ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());
             if (Files.isDirectory(module)) {

@@ -144,7 +144,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
     /// From the metadata image, because the console's own client is only told the address of the internal listener.
     private List<String> clientAddresses(NodeStatus node) {
         String internal = localNode.get().config().listeners().internal().name();
-        return localNode.get().image().get().node(node.id()).stream()
+        return localNode.get().image().node(node.id()).stream()
                 .flatMap(image -> image.endpoints().stream())
                 .filter(endpoint -> !endpoint.listener().equals(internal))
                 .map(endpoint -> new HostPort(endpoint.host(), endpoint.port()).toString())

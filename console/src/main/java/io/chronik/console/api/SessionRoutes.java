@@ -46,7 +46,7 @@ public record SessionRoutes(Router router, Supplier<ServingContext> node, boolea
                 authenticator.user(call.request()).map(KafkaPrincipal::getName).orElse(null);
         String optionalLogin = authenticator.isAuthorizationEnabled() ? "offered" : "none";
         NodeConfig config = node.get().config();
-        ClusterImage image = node.get().image().get();
+        ClusterImage image = node.get().image();
         return new SessionState(
                 user,
                 authenticator.isLoginRequired(call.request()) ? "required" : optionalLogin,

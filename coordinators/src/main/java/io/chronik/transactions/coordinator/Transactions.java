@@ -137,15 +137,13 @@ public final class Transactions {
 
     /// How many are open here, or not ended everywhere. Fails while a part of them is loaded.
     public CompletableFuture<Integer> openCount() {
-        try {
-            return coordinator.shards().allCommitted(TransactionFilter.OPEN).thenApply(Map::size);
-        } catch (CoordinatorNotAvailableException e) { // Before the topic exists there is none.
-            return CompletableFuture.completedFuture(0);
-        }
+        return coordinator.started()
+                ? all(TransactionFilter.OPEN).thenApply(Map::size)
+                : CompletableFuture.completedFuture(0);
     }
 
-    /// What Kafka's coordinator runtime measures under this name, such as `partition-load-time-max`; NaN when there is
-    /// nothing to tell.
+    /// What Kafka's coordinator runtime measures under this name, such as `partition-load-time-max`; NaN when there
+    /// is nothing to tell.
     public double measured(String name) {
         try {
             return coordinator.shards().measured(name);

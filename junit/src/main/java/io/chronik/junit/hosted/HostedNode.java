@@ -9,6 +9,7 @@ import io.chronik.server.config.ConfigProblem;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.feature.Features;
 import io.chronik.server.logging.Logging;
 import io.chronik.server.startup.StartFailure;
 import java.nio.file.Path;
@@ -51,15 +52,16 @@ public final class HostedNode implements Hosted {
         all.putAll(settings);
         StartFlags flags = new StartFlags(directory, "127.0.0.1:" + port, "127.0.0.1:0", "off", null, null, null, null);
         try {
-            NodeConfig config = new NodeConfigLoader(new KafkaConfigCatalog())
+            Features features = Features.discover();
+            NodeConfig config = new NodeConfigLoader(new KafkaConfigCatalog(), features::checkSettings)
                     .load(
                             null,
                             Map.of(),
                             all.entrySet().stream().map(Object::toString).toList(),
                             flags);
-            Node node = Node.start(config, failure -> fatal = failure, faults::before);
+            Node node = Node.start(config, features, failure -> fatal = failure, faults::before);
             port = node.ports().values().iterator().next();
-            Map<String, Object> client = new HashMap<>(node.inside().clientProperties());
+            Map<String, Object> client = new HashMap<>(node.context().clientProperties());
             client.putAll(Map.of("retry.backoff.ms", 5, "client.id", client.get("client.id") + "-" + port));
             running = new Running(node, Admin.create(client));
             return port;
@@ -79,7 +81,7 @@ public final class HostedNode implements Hosted {
     @Override
     public synchronized void clean(List<DeclaredTopic> topics) {
         try {
-            new TestCleanup(running().admin, running().node.inside().image().get()).leave(topics);
+            new TestCleanup(running().admin, running().node.context().image()).leave(topics);
         } catch (Failure e) {
             throw new IllegalStateException(e.getMessage(), e);
         }
@@ -104,9 +106,8 @@ public final class HostedNode implements Hosted {
     public synchronized void loseLeadership(String topic, int partition) {
         TopicImage known = running()
                 .node
-                .inside()
+                .context()
                 .image()
-                .get()
                 .topic(topic)
                 .filter(found ->
                         partition >= 0 && partition < found.partitions().size())

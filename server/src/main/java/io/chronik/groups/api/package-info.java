@@ -1,7 +1,8 @@
-/// The group APIs: from requests to [Groups][io.chronik.groups.coordinator.Groups] and back.
+/// The handlers of the consumer group APIs, and the permissions that each API needs.
 ///
-/// Start reading at [GroupApis][io.chronik.groups.api.GroupApis]. A handler checks what Kafka's broker checks
-/// before its coordinator (topics, ids, versions), hands the rest over, and answers when the future completes.
+/// Start reading at [GroupApis][io.chronik.groups.api.GroupApis]. A handler checks what Kafka's broker checks before
+/// its coordinator (topics, ids, versions), passes the rest to [Groups][io.chronik.groups.coordinator.Groups], and
+/// responds when the future completes.
 @NullMarked
 package io.chronik.groups.api;
 

@@ -34,27 +34,33 @@ public final class CoordinatorTopic {
     private static final long LOAD_PATIENCE_MS = 8_000;
 
     private final MetadataService metadata;
-    private final Coordinator<?> coordinator;
-    private final InternalTopic topic;
+    private final LazyCoordinator lazy;
+    private final String name;
     private final int nodeId;
     private final Lane lane;
-    private final RequiredMetadataVersion level;
 
     /// The one under way, or the last one. Guarded by this.
     private CompletableFuture<Void> preparation = READY;
 
     /// `lane` is for timers.
-    CoordinatorTopic(MetadataService metadata, Coordinator<?> coordinator, int nodeId, Lane lane) {
+    CoordinatorTopic(MetadataService metadata, LazyCoordinator coordinator, int nodeId, Lane lane) {
         this.metadata = metadata;
-        this.coordinator = coordinator;
-        this.topic = coordinator.topic();
+        this.lazy = coordinator;
+        this.name = coordinator.topicName();
         this.nodeId = nodeId;
         this.lane = lane;
-        this.level = new RequiredMetadataVersion(metadata, topic.level(), topic.name());
+    }
+
+    private Coordinator<?> coordinator() {
+        return lazy.get();
+    }
+
+    private RequiredMetadataVersion requiredVersion() {
+        return new RequiredMetadataVersion(metadata, coordinator().topic().level(), name);
     }
 
     public Optional<TopicImage> image() {
-        return metadata.image().topic(topic.name());
+        return metadata.image().topic(name);
     }
 
     /// The node that leads the partition of `key`, or [PartitionImage#NO_LEADER].
@@ -65,21 +71,21 @@ public final class CoordinatorTopic {
     /// The partition of `key`, unless it is not there yet.
     public Optional<PartitionImage> stateFor(String key) {
         List<PartitionImage> partitions = image().map(TopicImage::partitions).orElse(List.of());
-        int partition = coordinator.started() ? coordinator.partitionFor(key) : Integer.MAX_VALUE;
+        int partition = coordinator().started() ? coordinator().partitionFor(key) : Integer.MAX_VALUE;
         return partition < partitions.size() ? Optional.of(partitions.get(partition)) : Optional.empty();
     }
 
     /// The partition of `key`. Throws `CoordinatorNotAvailableException` while the topic does not exist.
     public TopicPartition partitionOf(String key) {
-        return new TopicPartition(topic.name(), coordinator.partitionFor(key));
+        return new TopicPartition(name, coordinator().partitionFor(key));
     }
 
     /// Completes when the topic exists and this node's part of it serves, or is taking long to load. Fails with
     /// COORDINATOR_NOT_AVAILABLE when it cannot be created now, or some node is too old for it.
     /// Completed already in ordinary operation.
     public CompletableFuture<Void> ready() {
-        if (level.isInForce()
-                && image().filter(topic -> coordinator.started(topic.id())).isPresent()) return READY;
+        if (requiredVersion().isInForce()
+                && image().filter(topic -> coordinator().started(topic.id())).isPresent()) return READY;
         synchronized (this) {
             if (preparation.isDone()) preparation = prepare();
             return preparation;
@@ -87,7 +93,8 @@ public final class CoordinatorTopic {
     }
 
     private CompletableFuture<Void> prepare() {
-        return level.raise()
+        return requiredVersion()
+                .raise()
                 .thenCompose(_ -> image().isPresent() ? READY : create())
                 .thenCompose(_ -> patiently(started().thenCompose(_ -> loaded())));
     }
@@ -96,10 +103,10 @@ public final class CoordinatorTopic {
     private CompletableFuture<Void> started() {
         Optional<Uuid> topicId = image().map(TopicImage::id);
         if (topicId.isEmpty()) {
-            return CompletableFuture.failedFuture(new CoordinatorNotAvailableException(topic.name() + " was deleted"));
+            return CompletableFuture.failedFuture(new CoordinatorNotAvailableException(name + " was deleted"));
         }
-        CompletableFuture<Void> started = coordinator.whenStarted(topicId.get());
-        return coordinator.started(topicId.get()) ? READY : started.thenCompose(_ -> started());
+        CompletableFuture<Void> started = coordinator().whenStarted(topicId.get());
+        return coordinator().started(topicId.get()) ? READY : started.thenCompose(_ -> started());
     }
 
     private CompletableFuture<Void> patiently(CompletableFuture<Void> load) {
@@ -112,7 +119,7 @@ public final class CoordinatorTopic {
         CompletableFuture<Void> loaded = READY;
         for (int partition = 0; partition < partitions.size(); partition++) {
             if (partitions.get(partition).leader() != nodeId) continue;
-            loaded = loaded.thenCombine(coordinator.whenLoaded(partition), (_, _) -> null);
+            loaded = loaded.thenCombine(coordinator().whenLoaded(partition), (_, _) -> null);
         }
         return loaded;
     }
@@ -123,29 +130,30 @@ public final class CoordinatorTopic {
                     failure == null ? resultOf(response) : Errors.forException(CoordinatorRequest.causeOf(failure));
             if (error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS) return null;
             LOG.atWarn()
-                    .addKeyValue("topic", topic.name())
+                    .addKeyValue("topic", name)
                     .addKeyValue("error", error)
                     .log("A coordinator's topic could not be created");
-            throw new CoordinatorNotAvailableException(topic.name() + " could not be created: " + error);
+            throw new CoordinatorNotAvailableException(name + " could not be created: " + error);
         });
     }
 
     private Errors resultOf(CreateTopicsResponseData response) {
-        CreatableTopicResult result = response.topics().find(topic.name());
+        CreatableTopicResult result = response.topics().find(name);
         return result == null ? Errors.UNKNOWN_SERVER_ERROR : Errors.forCode(result.errorCode());
     }
 
     private CreateTopicsRequestData creation() {
+        InternalTopic topic = coordinator().topic();
         int nodeCount = Math.max(1, (int) metadata.image().nodes().values().stream()
                 .filter(node -> !node.fenced())
                 .count()); // The controller places replicas on these only, and adds more when there are.
         CreatableTopic created = new CreatableTopic()
-                .setName(topic.name())
+                .setName(name)
                 .setNumPartitions(topic.partitionCount())
                 .setReplicationFactor((short) Math.min(topic.replicationFactor(), nodeCount));
         topic.configs()
-                .forEach((name, value) -> created.configs()
-                        .add(new CreatableTopicConfig().setName(name).setValue(value)));
+                .forEach((key, value) -> created.configs()
+                        .add(new CreatableTopicConfig().setName(key).setValue(value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(CREATE_TIMEOUT_MS);
         request.topics().add(created);
         return request;

@@ -2,54 +2,133 @@ package io.chronik.server.coordinator;
 
 import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
+import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.LeadershipListener;
-import java.util.EnumMap;
+import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.server.partitions.TopicSettingsSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.protocol.ApiKeys;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
-/// All coordinators of a node. The node constructs them, tells their [#elections()] who leads, registers their
-/// [#handlers()], and closes them before the logs; images they get by themselves.
+/// The coordinators of a node. Features add theirs while they are installed; from then on any thread may use this.
+///
+/// Groups and transactions need each other: a transactional offset commit is verified by the transaction
+/// coordinator, and its marker is written by the group coordinator. Both directions pass through this class
+/// ([#verifier()] and [#participant]), so that neither feature depends on the other.
 public final class Coordinators implements AutoCloseable {
-    private final List<CoordinatorApis> all;
-    private final CoordinatorTopics topics;
-    private final Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
+    private final int nodeId;
+    private final MetadataService metadata;
+    private final Consumer<LeadershipListener> leadership;
+    private final Lane timers;
+    private final TransactionVerifier verifier;
+    private final CoordinatorLog log;
+    private final List<LazyCoordinator> all = new ArrayList<>();
+    private final Map<CoordinatorType, CoordinatorTopic> topics = new ConcurrentHashMap<>();
+    private final Map<String, TransactionParticipant> participants = new ConcurrentHashMap<>();
+    private volatile TransactionVerifier.Coordinators transactions =
+            (_, _, _) -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
 
-    /// `lane` is for timers alone.
+    /// @param leadership subscribes to the leadership changes of this node's replicas
     public Coordinators(
-            int nodeId, List<CoordinatorApis> all, MetadataService metadata, AdvertisedAddress addresses, Lane lane) {
-        this.all = all;
-        Map<CoordinatorType, CoordinatorTopic> byType = new EnumMap<>(CoordinatorType.class);
-        for (CoordinatorApis one : all) {
-            metadata.addListener(one.coordinator()::onImage);
-            byType.put(one.type(), new CoordinatorTopic(metadata, one.coordinator(), nodeId, lane));
-        }
-        topics = new CoordinatorTopics(byType);
-        for (CoordinatorApis one : all) handlers.putAll(one.handlers(topics));
-        handlers.put(ApiKeys.FIND_COORDINATOR, new FindCoordinatorHandler(topics, addresses));
+            int nodeId,
+            MetadataService metadata,
+            Function<TransactionVerifier, CoordinatorLog> log,
+            Consumer<LeadershipListener> leadership,
+            Lane timers) {
+        this.nodeId = nodeId;
+        this.metadata = metadata;
+        this.leadership = leadership;
+        this.timers = timers;
+        this.verifier =
+                new TransactionVerifier((writer, partitions, adds) -> transactions.ask(writer, partitions, adds));
+        this.log = log.apply(verifier);
     }
 
-    public CoordinatorTopics topics() {
-        return topics;
+    /// Coordinators that keep their state in the node's replicas. `workers` run what blocks on the disk.
+    public static Coordinators onReplicas(
+            int nodeId,
+            MetadataService metadata,
+            PartitionRegistry replicas,
+            TopicSettingsSource settings,
+            Lane timers,
+            Executor workers) {
+        return new Coordinators(
+                nodeId,
+                metadata,
+                verifier -> new ReplicaCoordinatorLog(metadata, replicas, settings, workers, verifier),
+                replicas::addLeadershipListener,
+                timers);
     }
 
-    public Map<ApiKeys, ApiHandler> handlers() {
-        return Map.copyOf(handlers);
+    /// Adds a coordinator that keeps its state in the internal topic `topicName`. `coordinator` is called once: for
+    /// the first request that needs it, or as soon as the topic exists. The topic is created on first use.
+    public CoordinatorTopic add(String topicName, Supplier<Coordinator<?>> coordinator) {
+        LazyCoordinator lazy = new LazyCoordinator(topicName, coordinator);
+        all.add(lazy);
+        metadata.addListener(lazy);
+        leadership.accept(new CoordinatorElections(topicName, lazy));
+        return new CoordinatorTopic(metadata, lazy, nodeId, timers);
     }
 
-    public List<LeadershipListener> elections() {
-        return all.stream()
-                .<LeadershipListener>map(one ->
-                        new CoordinatorElections(one.coordinator().topic().name(), one.coordinator()))
-                .toList();
+    /// Like [#add(String, Supplier)], for a coordinator that clients locate with FindCoordinator.
+    public void add(CoordinatorType type, String topicName, Supplier<Coordinator<?>> coordinator) {
+        if (topics.containsKey(type)) throw new IllegalArgumentException("two coordinators have the type " + type);
+        topics.put(type, add(topicName, coordinator));
     }
 
+    public void addParticipant(String topicName, TransactionParticipant participant) {
+        participants.put(topicName, participant);
+    }
+
+    /// Sets how [#verifier()] reaches the transaction coordinator. Without one, transactional writes are rejected.
+    public void verifyTransactionsWith(TransactionVerifier.Coordinators client) {
+        transactions = client;
+    }
+
+    /// The partitions of internal topics that this node leads.
+    public CoordinatorLog log() {
+        return log;
+    }
+
+    /// Admits transactional writes to partitions.
+    public TransactionVerifier verifier() {
+        return verifier;
+    }
+
+    /// @throws IllegalStateException if no feature has added a coordinator of that type
+    public CoordinatorTopic topic(CoordinatorType type) {
+        return find(type).orElseThrow(() -> new IllegalStateException("this node has no " + type + " coordinator"));
+    }
+
+    Optional<CoordinatorTopic> find(CoordinatorType type) {
+        return Optional.ofNullable(topics.get(type));
+    }
+
+    /// Empty for a topic whose markers are appended directly.
+    public Optional<TransactionParticipant> participant(String topicName) {
+        return Optional.ofNullable(participants.get(topicName));
+    }
+
+    public ApiHandler findCoordinatorHandler(AdvertisedAddress addresses) {
+        return new FindCoordinatorHandler(this, addresses);
+    }
+
+    /// Call this before the replicas close.
     @Override
     public void close() {
-        all.stream().map(CoordinatorApis::coordinator).forEach(Coordinator::close);
+        all.forEach(LazyCoordinator::close);
     }
 }

@@ -18,10 +18,10 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.jspecify.annotations.Nullable;
 
-/// FindCoordinator: the node that leads the key's partition of the coordinator's topic, which is created on the way if
-/// need be. Keys of a kind that has no coordinator here are refused with an error that clients do not retry, because
-/// none will come up while this node runs.
-record FindCoordinatorHandler(CoordinatorTopics topics, AdvertisedAddress addresses) implements ApiHandler {
+/// FindCoordinator: the node that leads the key's partition of the coordinator's topic, which is created on the way
+/// if need be. Keys of a kind that has no coordinator here are refused with an error that clients do not retry,
+/// because none will come up while this node runs.
+record FindCoordinatorHandler(Coordinators available, AdvertisedAddress addresses) implements ApiHandler {
     private static final short FIRST_SHARE_VERSION = 6;
 
     @Override
@@ -35,7 +35,8 @@ record FindCoordinatorHandler(CoordinatorTopics topics, AdvertisedAddress addres
         boolean batched = version >= FindCoordinatorRequest.MIN_BATCHED_VERSION;
         List<String> keys = batched ? data.coordinatorKeys() : List.of(data.key());
         CoordinatorType type = CoordinatorType.forId(data.keyType());
-        CompletableFuture<List<Coordinator>> coordinators = topics.find(type)
+        CompletableFuture<List<Coordinator>> coordinators = available
+                .find(type)
                 .map(topic -> topic.ready()
                         .handle((_, failure) -> failure == null
                                 ? coordinators(topic, keys, request.connection())

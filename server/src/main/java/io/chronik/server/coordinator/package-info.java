@@ -1,7 +1,7 @@
-/// What every coordinator needs of the server: requests that go to one, its topic, its elections and its log.
+/// Connects coordinators to the node: their internal topics, the log and the elections of these topics, and
+/// FindCoordinator. The state machines themselves belong to features, and run on the `coordinators` module.
 ///
-/// Start reading at [Coordinators][io.chronik.server.coordinator.Coordinators]. One more coordinator is one more
-/// [CoordinatorApis][io.chronik.server.coordinator.CoordinatorApis], named where the node is wired.
+/// Start reading at [Coordinators][io.chronik.server.coordinator.Coordinators].
 @NullMarked
 package io.chronik.server.coordinator;
 

@@ -5,12 +5,16 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The parts of a node that are open: closed in reverse, each whether or not the others could be.
+/// Everything that a node and its features have opened. When the node stops, or fails to start, it closes these
+/// parts in reverse order, so each part outlives the parts that were built on it. A part that fails to close does
+/// not keep the others open.
 public final class Lifecycle implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
+    /// Registers `part` and returns it. Call it on the thread that starts the node, during a phase. For a part that
+    /// is opened later, register its [Lazy][io.chronik.base.Lazy].
     public <T extends AutoCloseable> T onStop(T part) {
         parts.push(part);
         return part;
@@ -18,7 +22,7 @@ public final class Lifecycle implements AutoCloseable {
 
     @Override
     public void close() {
-        for (AutoCloseable part : parts) {
+        for (AutoCloseable part = parts.poll(); part != null; part = parts.poll()) {
             try {
                 part.close();
             } catch (Exception failure) {

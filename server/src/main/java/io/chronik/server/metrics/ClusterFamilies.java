@@ -1,21 +1,15 @@
 package io.chronik.server.metrics;
 
-import io.chronik.server.metrics.MetricsSource.Group;
-import io.chronik.server.metrics.MetricsSource.Offset;
 import io.chronik.server.metrics.MetricsSource.Partition;
 import io.chronik.server.metrics.MetricsSource.Raft;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.metrics.MetricsSource.Topic;
 import io.prometheus.metrics.model.snapshots.Labels;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
-/// What a node tells about topics, groups and the quorum, under the names of kafka_exporter and of Strimzi's rules for
+/// What a node tells about topics and the quorum, under the names of kafka_exporter and of Strimzi's rules for
 /// Kafka's own metrics. Series with a topic are bounded.
 final class ClusterFamilies {
     private static final int MAX_PARTITIONS = 20_000;
-    private static final int MAX_GROUP_OFFSETS = 20_000;
 
     private final Families families;
 
@@ -32,7 +26,6 @@ final class ClusterFamilies {
                         .map(node -> Labels.of("address", node.address(), "id", Integer.toString(node.id())))
                         .toList());
         partitions(state);
-        groups(state.groups());
         replicas(state);
         raft(state.raft());
     }
@@ -67,62 +60,6 @@ final class ClusterFamilies {
                 p.undecided().records(),
                 labels);
         families.gauge("kafka_cluster_partition_atminisr", "1 if it is.", one(p.inSync() == p.minInSync()), labels);
-    }
-
-    /// Of one group and topic. A sum without some partitions' lags would look like a group that keeps up.
-    private static final class Sums {
-        long offsets;
-        long lag;
-        boolean lagKnown = true;
-    }
-
-    private void groups(List<Group> groups) {
-        int reported = 0;
-        for (Group group : groups) {
-            families.gauge("kafka_consumergroup_members", "Members.", group.members(), "consumergroup", group.name());
-            group.events()
-                    .forEach((event, count) -> families.counter(
-                            "chronik_consumergroup_events",
-                            "Of its timeline.",
-                            count,
-                            "consumergroup",
-                            group.name(),
-                            "event",
-                            event));
-            Map<String, Sums> sums = new TreeMap<>();
-            for (Offset offset : group.offsets()) {
-                if (reported++ >= MAX_GROUP_OFFSETS) return;
-                Sums sum = sums.computeIfAbsent(offset.topic(), _ -> new Sums());
-                sum.offsets += offset.committedOffset();
-                sum.lag += lag(offset);
-                sum.lagKnown &= offset.endOffset() >= 0;
-                offset(group.name(), offset);
-            }
-            sums.forEach((topic, sum) -> {
-                String[] labels = {"consumergroup", group.name(), "topic", topic};
-                families.gauge("kafka_consumergroup_current_offset_sum", "Over partitions.", sum.offsets, labels);
-                if (sum.lagKnown) families.gauge("kafka_consumergroup_lag_sum", "Over partitions.", sum.lag, labels);
-            });
-        }
-    }
-
-    private void offset(String group, Offset offset) {
-        String[] labels = {
-            "consumergroup", group, "topic", offset.topic(), "partition", Integer.toString(offset.partition())
-        };
-        families.gauge("kafka_consumergroup_current_offset", "Committed offset.", offset.committedOffset(), labels);
-        if (offset.endOffset() >= 0)
-            families.gauge("kafka_consumergroup_lag", "Messages behind the end of the partition.", lag(offset), labels);
-        if (offset.lagSeconds() >= 0)
-            families.gauge(
-                    "chronik_consumergroup_lag_seconds",
-                    "Age of the record to be read next.",
-                    offset.lagSeconds(),
-                    labels);
-    }
-
-    private static long lag(Offset offset) {
-        return offset.endOffset() < 0 ? 0 : Math.max(0, offset.endOffset() - offset.committedOffset());
     }
 
     private void replicas(State state) {

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Collects the samples of one scrape by family. Labels are given as name, value, name, value…
-final class Families {
+public final class Families {
     private static final double[] QUANTILES = {0.5, 0.75, 0.95, 0.98, 0.99, 0.999};
 
     private final Map<String, GaugeSnapshot.Builder> gauges = new LinkedHashMap<>();
@@ -23,11 +23,11 @@ final class Families {
     private final Map<String, SummarySnapshot.Builder> summaries = new LinkedHashMap<>();
     private final MetricSnapshots.Builder others = MetricSnapshots.builder();
 
-    void gauge(String name, String help, long value, String... labels) {
+    public void gauge(String name, String help, long value, String... labels) {
         gauge(name, help, (double) value, labels);
     }
 
-    void gauge(String name, String help, double value, String... labels) {
+    public void gauge(String name, String help, double value, String... labels) {
         gauges.computeIfAbsent(name, key -> GaugeSnapshot.builder().name(key).help(help))
                 .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
                         .value(value)
@@ -36,7 +36,7 @@ final class Families {
     }
 
     /// `name` without `_total`, which is added.
-    void counter(String name, String help, long value, String... labels) {
+    public void counter(String name, String help, long value, String... labels) {
         counters.computeIfAbsent(
                         name, key -> CounterSnapshot.builder().name(key).help(help))
                 .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()

@@ -1,13 +1,12 @@
 package io.chronik.server.metrics;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is known elsewhere and only looked up when somebody scrapes. Called on an HTTP thread; may take a moment, and
-/// may be called by several at once.
+/// What is known elsewhere and only looked up when somebody scrapes. Called on an HTTP thread; may take a moment,
+/// and may be called by several at once.
 @FunctionalInterface
 public interface MetricsSource {
     /// Empty before the node knows its cluster, and while it leaves it.
@@ -22,8 +21,6 @@ public interface MetricsSource {
             List<Node> nodes,
             List<Topic> topics,
             List<Partition> partitions,
-            List<Group> groups,
-            Transactions transactions,
             boolean activeController,
             int offlinePartitions,
             int offlineReplicas,
@@ -34,7 +31,6 @@ public interface MetricsSource {
             nodes = List.copyOf(nodes);
             topics = List.copyOf(topics);
             partitions = List.copyOf(partitions);
-            groups = List.copyOf(groups);
         }
 
         Set<String> topicsHere() {
@@ -62,25 +58,11 @@ public interface MetricsSource {
             long sizeBytes,
             Undecided undecided) {}
 
-    /// What readers of committed records can't have yet: how many records there are from the last stable offset to the
-    /// high watermark, for how long they have waited for the same transaction, and whether it may last as long.
+    /// What readers of committed records can't have yet: how many records there are from the last stable offset to
+    /// the high watermark, for how long they have waited for the same transaction, and whether it may last as long.
     record Undecided(long records, long ageMs, boolean late) {
         public static final Undecided NONE = new Undecided(0, 0, false);
     }
-
-    /// Those that this node coordinates. `open` is empty while it is not known. The times are those of loading a
-    /// partition, lately; NaN when none was.
-    record Transactions(Optional<Integer> open, double loadMaxMs, double loadAvgMs) {}
-
-    /// A group whose coordinator is this node. `events` counts those of its timeline, by their kind.
-    record Group(String name, int members, List<Offset> offsets, Map<String, Long> events) {
-        public Group {
-            offsets = List.copyOf(offsets);
-        }
-    }
-
-    /// `endOffset` is the partition's high watermark. It and `lagSeconds` are -1 when they are not known.
-    record Offset(String topic, int partition, long committedOffset, long endOffset, long lagSeconds) {}
 
     /// What the Raft library measures, under its own names. `state` is its word for what this node is; rates are a
     /// second's, and NaN stands for the average of nothing.

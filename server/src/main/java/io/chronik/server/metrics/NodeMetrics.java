@@ -13,7 +13,6 @@ import io.chronik.server.quorum.transport.RaftTransport;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.sentinel.SentinelMeter;
 import io.chronik.server.tls.CertificateMeter;
-import io.chronik.transactions.coordinator.TransactionMeter;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
@@ -27,12 +26,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// All metrics of a node. The meters are counted into from anywhere; the Prometheus library and the JVM's metrics are
-/// loaded by the first scrape, and what others know is asked for by each scrape.
+/// All metrics of a node. The meters are counted into from anywhere; the Prometheus library and the JVM's metrics
+/// are loaded by the first scrape, and what others know is asked for by each scrape.
 public final class NodeMetrics {
     /// Loaded on first use.
     private static final class Jvm {
@@ -61,19 +61,24 @@ public final class NodeMetrics {
     private final TopicMeters topics = new TopicMeters();
     private final StorageMeters storage = new StorageMeters();
     private final ReplicationMeters replication = new ReplicationMeters();
-    private final TransactionMeters transactions = new TransactionMeters();
     private final SentinelMeters sentinel = new SentinelMeters();
     private final LoginMeters logins = new LoginMeters();
     private final LimitMeters limits = new LimitMeters();
     private final CertificateMeters certificates = new CertificateMeters();
     private final LedPartitions led = new LedPartitions();
     private final RaftChannelMeters raftChannel = new RaftChannelMeters();
+    private final List<MetricCollector> collectors = new CopyOnWriteArrayList<>();
     private volatile IntSupplier timeoutFactor = () -> 1;
 
     private volatile Supplier<List<NodeMemory.Use>> memory = List::of;
 
     public NodeMetrics(MetricsSource source) {
         this.source = source;
+    }
+
+    /// Every scrape calls `collector` from now on. Any thread.
+    public void register(MetricCollector collector) {
+        collectors.add(collector);
     }
 
     public void watch(NodeMemory limited) {
@@ -95,10 +100,6 @@ public final class NodeMetrics {
 
     public ReplicationMeter replication() {
         return replication;
-    }
-
-    public TransactionMeter transactions() {
-        return transactions;
     }
 
     public SentinelMeter sentinel() {
@@ -175,7 +176,7 @@ public final class NodeMetrics {
         Families families = new Families();
         Optional<State> state = source.state();
         state.ifPresent(new ClusterFamilies(families)::collect);
-        state.ifPresent(now -> TransactionMeters.collect(families, now));
+        state.ifPresent(now -> BlockedReadMetrics.collect(families, now));
         Optional<Set<String>> known = state.map(State::topicsHere);
         known.ifPresent(topics::expect);
         // While nobody knows which topics are here, what was counted stays.
@@ -185,7 +186,6 @@ public final class NodeMetrics {
         requests.collect(families);
         storage.collect(families);
         replication.collect(families);
-        transactions.collect(families);
         sentinel.collect(families);
         families.gauge(
                 "chronik_overload_timeout_factor",
@@ -199,6 +199,7 @@ public final class NodeMetrics {
         Jvm.THREADS.collect(families);
         Jvm.collect(families);
         DiskTraffic.collect(families);
+        collectors.forEach(collector -> collector.collect(families));
         return families.build();
     }
 }

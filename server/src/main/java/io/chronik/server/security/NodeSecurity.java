@@ -3,6 +3,8 @@ package io.chronik.server.security;
 import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.config.Listener;
 import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
+import io.chronik.server.http.auth.UserDirectory;
 import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.listener.ListenerSecurity;
 import org.apache.kafka.server.authorizer.Authorizer;
@@ -28,4 +30,10 @@ public interface NodeSecurity {
 
     /// Applies client quotas to a connection on which a node impersonates a client.
     ConnectionAuthenticator impersonationQuotas();
+
+    /// Decides who may read the metrics and the other monitoring routes of the HTTP port.
+    MonitoringAuthorizer monitoringAuthorizer();
+
+    /// The users who can log in over HTTP.
+    UserDirectory httpUsers();
 }

@@ -22,7 +22,6 @@ import io.chronik.server.quorum.directory.RecoveredLog;
 import io.chronik.server.quorum.directory.StaleDiskCheck;
 import io.chronik.server.quorum.transport.PeerRaftChannel;
 import io.chronik.server.quorum.transport.RaftPeers;
-import io.chronik.server.startup.Readiness;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,80 +29,85 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 
-/// How a node comes to its cluster: it has one already, begins one, or finds the one it was told of. Then it takes part
-/// in the metadata quorum.
-public record ClusterEntry(NodeResources ground, Readiness readiness) {
+/// The third phase: the node finds its cluster and starts its part of the metadata quorum. It reads the cluster's id
+/// from its data directory, bootstraps a new cluster, or discovers the cluster through the configured peers.
+public record ClusterEntry(NodeResources resources) {
 
-    /// Blocks until the node has a cluster: forever, when those it was told of do not answer.
-    public MetadataQuorum enter(Consumer<Throwable> onFatal) {
-        MetadataDirectory directory = ground.directory();
-        NodePeers peers = ground.peers();
-        Lanes strands = ground.strands();
+    /// Blocks until the node has a cluster, which is forever if the configured peers never respond.
+    public static MetadataQuorum enter(NodeResources resources) {
+        return resources.lifecycle().onStop(new ClusterEntry(resources).startQuorum());
+    }
+
+    private MetadataQuorum startQuorum() {
+        MetadataDirectory directory = resources.directory();
+        NodePeers peers = resources.peers();
+        Lanes lanes = resources.lanes();
         RaftSettings raft = raftSettings();
         Optional<NodeIdentity> known = directory.identity(config().nodeId());
         NodeIdentity found = known.orElseGet(() -> newIdentity(directory, raft));
-        readiness.waitsFor("recovering the metadata");
-        AddressChange relocation = relocation(found, known.isEmpty(), raft);
+        resources.node().readiness().waitsFor("recovering the metadata");
+        AddressChange addressChange = addressChange(found, known.isEmpty(), raft);
         NodeIdentity identity = known.isEmpty()
                 ? found
                 : StaleDiskCheck.check(
-                        found, directory, raft, relocation.addresses(), new PeerQuorumQuery(peers.network()));
+                        found, directory, raft, addressChange.addresses(), new PeerQuorumQuery(peers.network()));
         peers.join(identity.clusterId(), _ -> Optional.empty());
-        Lane timers = strands.lane("raft timers", peers.clock());
+        Lane timers = lanes.lane("raft timers", peers.clock());
         MetadataQuorum quorum = MetadataQuorum.start(
                 identity,
                 directory,
                 raft,
                 new RaftPeers(
-                        ground.metrics()
+                        resources
+                                .metrics()
                                 .metered(new PeerRaftChannel(
                                         peers.network(),
                                         raft.listener(),
                                         raft.times().request())),
-                        relocation.addresses(),
+                        addressChange.addresses(),
                         peers.clocks().quorum()),
                 timers,
-                controllerSettings().with(ground.memory().limits()),
+                controllerSettings().with(resources.memory().limits()),
                 new KafkaConfigCatalog(),
-                peers.clocks().sessions().on(strands.lane("controller", peers.clock())),
-                strands.lane("images"),
-                onFatal);
-        if (relocation.needsAnnouncer()) announce(quorum, raft.listener());
+                peers.clocks().sessions().on(lanes.lane("controller", peers.clock())),
+                lanes.lane("images"),
+                failure -> resources.node().fatal().fail("the metadata quorum failed", failure));
+        if (addressChange.needsAnnouncer()) announce(quorum, raft.listener());
         return quorum;
     }
 
-    private AddressChange relocation(NodeIdentity identity, boolean isNew, RaftSettings raft) {
-        MetadataDirectory directory = ground.directory();
+    private AddressChange addressChange(NodeIdentity identity, boolean isNew, RaftSettings raft) {
+        MetadataDirectory directory = resources.directory();
         Map<Integer, HostPort> listed = new TreeMap<>(config().cluster().initialVoters());
         listed.remove(identity.nodeId());
-        AddressChange relocation = AddressChange.of(
-                new NodeAddress(identity.nodeId(), ground.internalAddress()),
+        AddressChange addressChange = AddressChange.of(
+                new NodeAddress(identity.nodeId(), resources.internalAddress()),
                 new AddressBook.Configured(listed, config().cluster().members()),
                 directory.addresses(),
                 () -> isNew ? Set.of() : RecoveredLog.addresses(directory, raft),
-                new NodeIdentityProbe(ground.peers().network(), identity),
-                ground.peers().load().loadAware().on(ground.peers().clock())::nowMs);
-        if (!relocation.moved()) directory.noteAddresses(relocation.addresses().history());
-        return relocation;
+                new NodeIdentityProbe(resources.peers().network(), identity),
+                resources.peers().load().loadAware().on(resources.peers().clock())::nowMs);
+        if (!addressChange.moved())
+            directory.noteAddresses(addressChange.addresses().history());
+        return addressChange;
     }
 
     private void announce(MetadataQuorum quorum, String listener) {
-        Lanes strands = ground.strands();
+        Lanes lanes = resources.lanes();
         new AddressAnnouncer(
                         new AddressAnnouncer.Member(quorum.identity(), listener, quorum.log(), quorum.image()::current),
                         quorum.addresses(),
-                        ground.peers().network(),
-                        strands.lane("address announcer", ground.peers().clock()),
-                        history -> strands.workers()
-                                .execute(() -> ground.directory().recordAddresses(history)))
+                        resources.peers().network(),
+                        lanes.lane("address announcer", resources.peers().clock()),
+                        history -> lanes.workers()
+                                .execute(() -> resources.directory().recordAddresses(history)))
                 .start();
     }
 
     private NodeConfig config() {
-        return ground.config();
+        return resources.config();
     }
 
     private NodeIdentity newIdentity(MetadataDirectory directory, RaftSettings raft) {
@@ -113,13 +117,13 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
                     .orElseGet(() -> Uuid.randomUuid().toString());
             return directory.bootstrap(config().nodeId(), id, raft, List.of());
         }
-        var search = new ClusterDiscovery(
+        var discovery = new ClusterDiscovery(
                 ClusterDiscovery.policy(config().nodeId(), directory.directoryId(), cluster),
-                new PeerClusterQuery(ground.peers().network()),
-                ground.strands().lane("search for the cluster"));
-        readiness.dependsOn(() -> Optional.of(waiting(search.missing())));
+                new PeerClusterQuery(resources.peers().network()),
+                resources.lanes().lane("cluster discovery"));
+        resources.node().readiness().dependsOn(() -> Optional.of(waiting(discovery.missing())));
         return ClusterDiscovery.settle(
-                search.start().join(), config().nodeId(), config().expectedClusterId(), directory, raft);
+                discovery.start().join(), config().nodeId(), config().expectedClusterId(), directory, raft);
     }
 
     private static String waiting(List<String> missing) {
@@ -144,7 +148,7 @@ public record ClusterEntry(NodeResources ground, Readiness readiness) {
                 quorum.retryBackoffMs());
         return new RaftSettings(
                 config().listeners().internal().name(),
-                unresolved(ground.internalAddress()),
+                unresolved(resources.internalAddress()),
                 others,
                 config().cluster().initialVoters().containsKey(config().nodeId()),
                 times,

@@ -1,7 +1,29 @@
 package io.chronik.server.wiring;
 
-/// Told what can't go on: the process must end, and acknowledge nothing more.
-@FunctionalInterface
-public interface FatalFailure {
-    void fail(String what, Throwable cause);
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reports the first failure after which the node must not continue. The process must then end, and acknowledge
+/// nothing more. Any thread.
+public final class FatalFailure {
+    private static final Logger LOG = LoggerFactory.getLogger(FatalFailure.class);
+
+    private final Consumer<Throwable> onFatal;
+    private final AtomicBoolean failed = new AtomicBoolean();
+
+    FatalFailure(Consumer<Throwable> onFatal) {
+        this.onFatal = onFatal;
+    }
+
+    void fail(String what, Throwable cause) {
+        if (!failed.compareAndSet(false, true)) return;
+        LOG.atError().setCause(cause).log("fatal: {}; the process stops and acknowledges nothing more", what);
+        onFatal.accept(cause);
+    }
+
+    boolean hasFailed() {
+        return failed.get();
+    }
 }

@@ -2,8 +2,6 @@ package io.chronik.server.wiring;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
-import io.chronik.security.api.SecurityApis;
-import io.chronik.server.api.AdvertisedAddress;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
@@ -25,11 +23,15 @@ import io.chronik.server.api.records.ListOffsetsHandler;
 import io.chronik.server.api.records.OffsetForLeaderEpochHandler;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.api.records.ProduceHandler;
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.HealthChecks;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.fetch.ReadReplicas;
+import io.chronik.server.history.StatsHistory;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
@@ -37,120 +39,127 @@ import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.server.tls.ClusterTls;
 import io.chronik.server.tls.NodeCertificateRequest;
-import io.chronik.server.watch.NodeWatch;
+import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// Registers a handler for every API that the node serves; what is not here is not advertised.
-public record NodeApis(
-        NodeResources ground,
-        MetadataService metadata,
-        NodeReplicas replicas,
-        AdvertisedAddress addresses,
-        NodeCoordinators coordinators,
-        NodeWatch watch,
-        NodeIdentity identity) {
-    public Apis ofClients(NodeSecurity security) {
+/// Builds the handlers of the client listeners: the core APIs and those of the features. ApiVersions advertises
+/// exactly these.
+record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, Map<ApiKeys, ApiHandler> ofFeatures) {
+    Apis forClients(NodeSecurity security) {
         return build(
                 security.requestAuthorizer(),
                 security.readAuthorizer(),
-                ground.metrics().fetched());
+                node.resources().metrics().fetched());
     }
 
-    /// For nodes that ask as clients do: no rule counts, and what they read is no traffic of consumers.
-    public Apis ofNodes() {
+    /// For nodes that act as clients. No ACL applies, and their fetches do not count as consumer traffic.
+    Apis forNodes() {
         return build(RequestInterceptor.OPEN, ReadAuthorizer.ALL, FetchMeter.NONE);
     }
 
-    private Apis build(RequestInterceptor guard, ReadAuthorizer rights, FetchMeter fetched) {
-        Apis.Builder apis = new Apis.Builder(new SlowRequestOffloader(guard, metadata::image));
-        addRecords(apis, rights, fetched);
+    private Apis build(RequestInterceptor interceptor, ReadAuthorizer reads, FetchMeter fetched) {
+        Apis.Builder apis = new Apis.Builder(new SlowRequestOffloader(interceptor, node.metadata()::image));
+        addRecords(apis, reads, fetched);
         addDescriptions(apis);
-        coordinators.handlers().forEach((api, handler) -> apis.add(api, watch.seeing(api, handler)));
-        SecurityApis security = new SecurityApis(metadata, config().settings());
-        Map<ApiKeys, ApiHandler> admin = new ControllerHandlers(metadata).ofClients();
-        admin.putAll(security.handlers());
-        admin.putAll(new ConfigApis(metadata, config(), ownSettings(), workers()).handlers());
-        admin.forEach(apis::add);
+        apis.add(ApiKeys.FIND_COORDINATOR, coordinators.findCoordinatorHandler(node.addresses()));
+        addAdministration(apis);
+        ofFeatures.forEach(apis::add);
+        NodeIdentity identity = node.quorum().identity();
         return apis.build(new ApiVersionsHandler.Identity(
                 identity.clusterId(),
                 identity.nodeId(),
-                () -> Math.max(0, metadata.image().appliedIndex()),
-                feature -> FeatureUpdates.level(metadata.image(), feature)));
+                () -> Math.max(0, node.metadata().image().appliedIndex()),
+                feature -> FeatureUpdates.level(node.metadata().image(), feature)));
     }
 
-    private GeneratedSettings ownSettings() {
+    /// The controller also decides requests that belong to features, such as CreateAcls. Only the feature serves
+    /// those, so that they cannot be served without its authorization.
+    private void addAdministration(Apis.Builder apis) {
+        Map<ApiKeys, ApiHandler> handlers = new ControllerHandlers(node.metadata()).ofClients();
+        handlers.keySet()
+                .retainAll(CoreAuthorization.all().map(ApiAuthorization::api).toList());
+        handlers.putAll(new ConfigApis(node.metadata(), config(), generatedSettings(), workers()).handlers());
+        handlers.forEach(apis::add);
+    }
+
+    private GeneratedSettings generatedSettings() {
+        NodeIdentity identity = node.quorum().identity();
         NodeCertificateRequest request = new NodeCertificateRequest(
                 config().storage().directory(),
                 identity.clusterId(),
                 identity.nodeId(),
-                () -> OwnHost.names(config(), ground.internalAddress()));
-        // Most clients ask for all settings, never for one: so an authority in the cluster's settings asks too.
+                () -> OwnHost.names(config(), node.resources().internalAddress()));
+        // Most clients describe all settings, never one by name, so a CA in the cluster's settings counts as asking.
         return wanted -> {
-            Map<String, String> own = new HashMap<>();
-            request.text(wanted.contains(NodeCertificateRequest.SETTING) || ClusterTls.hasCa(metadata.image()))
-                    .ifPresent(text -> own.put(NodeCertificateRequest.SETTING, text));
-            List<String> warnings = ground.memory().warnings();
-            if (!warnings.isEmpty()) own.put(NodeMemory.WARNINGS, String.join("\n", warnings));
-            return own;
+            Map<String, String> generated = new HashMap<>();
+            request.text(wanted.contains(NodeCertificateRequest.SETTING)
+                            || ClusterTls.hasCa(node.metadata().image()))
+                    .ifPresent(text -> generated.put(NodeCertificateRequest.SETTING, text));
+            List<String> warnings = node.resources().memory().warnings();
+            if (!warnings.isEmpty()) generated.put(NodeMemory.WARNINGS, String.join("\n", warnings));
+            List<String> findings = node.resources().node().context().health().findings();
+            if (!findings.isEmpty()) generated.put(HealthChecks.SETTING, String.join("\n", findings));
+            return generated;
         };
     }
 
     private NodeConfig config() {
-        return ground.config();
+        return node.resources().config();
     }
 
-    /// For what blocks.
     private Executor workers() {
-        return ground.strands().workers();
+        return node.resources().lanes().workers();
     }
 
-    private void addRecords(Apis.Builder apis, ReadAuthorizer rights, FetchMeter fetched) {
-        PartitionLookup lookup = new PartitionLookup(metadata, replicas.registry());
-        NodeMetrics metrics = ground.metrics();
-        Lanes strands = ground.strands();
-        LeaderHints leaders = new LeaderHints(metadata::image, addresses);
-        apis.add(ApiKeys.PRODUCE, new ProduceHandler(lookup, leaders, coordinators.gate(), metrics.produced()));
+    private void addRecords(Apis.Builder apis, ReadAuthorizer reads, FetchMeter fetched) {
+        PartitionLookup lookup =
+                new PartitionLookup(node.metadata(), node.replicas().registry());
+        NodeMetrics metrics = node.resources().metrics();
+        Lanes lanes = node.resources().lanes();
+        LeaderHints leaders = new LeaderHints(node.metadata()::image, node.addresses());
+        apis.add(ApiKeys.PRODUCE, new ProduceHandler(lookup, leaders, coordinators.verifier(), metrics.produced()));
         apis.add(
                 ApiKeys.FETCH,
                 new FetchHandler(
                         lookup,
                         new ReadReplicas(
                                 config().nodeId(),
-                                metadata::image,
+                                node.metadata()::image,
                                 config().cluster().replication().rackAware()),
                         leaders,
-                        new java.security.SecureRandom(),
-                        strands.lane("fetch timers"),
+                        new SecureRandom(),
+                        lanes.lane("fetch timers"),
                         fetched,
                         config().network().maxFetchBytes(),
-                        rights,
-                        ground.memory().pool(MemoryKind.FETCH_SESSIONS)));
+                        reads,
+                        node.resources().memory().pool(MemoryKind.FETCH_SESSIONS)));
         apis.add(ApiKeys.LIST_OFFSETS, new ListOffsetsHandler(lookup, workers()));
         apis.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(lookup));
-        apis.add(ApiKeys.DELETE_RECORDS, new DeleteRecordsHandler(lookup, replicas.settings(), workers()));
+        apis.add(
+                ApiKeys.DELETE_RECORDS,
+                new DeleteRecordsHandler(lookup, node.replicas().settings(), workers()));
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
     }
 
     private void addDescriptions(Apis.Builder apis) {
         AutoTopicCreator creation =
-                new AutoTopicCreator(metadata, config().topics().autoCreate());
-        apis.add(ApiKeys.METADATA, new MetadataHandler(metadata, addresses, creation));
-        apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(metadata, addresses));
+                new AutoTopicCreator(node.metadata(), config().topics().autoCreate());
+        apis.add(ApiKeys.METADATA, new MetadataHandler(node.metadata(), node.addresses(), creation));
+        apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(node.metadata(), node.addresses()));
         apis.add(
                 ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
-                new DescribeTopicPartitionsHandler(metadata, config().network().maxDescribedPartitions()));
+                new DescribeTopicPartitionsHandler(
+                        node.metadata(), config().network().maxDescribedPartitions()));
         apis.add(
                 ApiKeys.DESCRIBE_LOG_DIRS,
-                watch.seeing(
-                        ApiKeys.DESCRIBE_LOG_DIRS,
-                        new DescribeLogDirsHandler(
-                                replicas.registry(),
-                                ground.store(),
-                                config().storage().directory(),
-                                workers())));
+                stats.addedTo(new DescribeLogDirsHandler(
+                        node.replicas().registry(),
+                        node.resources().store(),
+                        config().storage().directory(),
+                        workers())));
     }
 }

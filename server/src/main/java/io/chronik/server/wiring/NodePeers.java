@@ -30,11 +30,11 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// A node's sockets towards other nodes: the internal listener and the connections that it opens itself. They are there
-/// before the node knows its cluster, because that is how it finds it.
+/// A node's sockets towards other nodes: the internal listener and the connections that it opens itself. They are
+/// there before the node knows its cluster, because that is how it finds it.
 ///
-/// Neither clients nor records stand before what nodes say to each other: the listener has bounds of its own, and, but
-/// for the replicas' fetches, all of this runs on one event loop of its own.
+/// Neither clients nor records stand before what nodes say to each other: the listener has bounds of its own, and,
+/// but for the replicas' fetches, all of this runs on one event loop of its own.
 public final class NodePeers implements AutoCloseable {
     private static final long DRAIN_MS = 100;
     /// For other nodes to hear of a change of the cluster's security.
@@ -47,7 +47,7 @@ public final class NodePeers implements AutoCloseable {
     private final NettyPeerNetwork peers;
     private final LoadMonitor load;
     private final FailureClocks clocks;
-    private final ImpersonationDispatcher deputies = new ImpersonationDispatcher();
+    private final ImpersonationDispatcher impersonation = new ImpersonationDispatcher();
     private volatile PeerAddresses addresses = _ -> Optional.empty();
     private volatile Optional<String> clusterId = Optional.empty();
 
@@ -88,7 +88,7 @@ public final class NodePeers implements AutoCloseable {
                 ListenerAddresses.toBind(internal.bind(), internal.bind().port());
         try {
             listener = network.listen(
-                    internal.name(), bind, new ListenerSecurity(SecurityProtocol.PLAINTEXT, tls, deputies), apis);
+                    internal.name(), bind, new ListenerSecurity(SecurityProtocol.PLAINTEXT, tls, impersonation), apis);
         } catch (BindFailure failure) {
             loops.close();
             throw failure;
@@ -107,8 +107,8 @@ public final class NodePeers implements AutoCloseable {
         return listener.address().getPort();
     }
 
-    public ImpersonationDispatcher deputies() {
-        return deputies;
+    public ImpersonationDispatcher impersonation() {
+        return impersonation;
     }
 
     public PeerNetwork network() {
@@ -139,8 +139,8 @@ public final class NodePeers implements AutoCloseable {
         clusterId = Optional.of(cluster);
     }
 
-    /// Replaces the connections to other nodes by encrypted ones. Theirs to here they replace themselves, because one
-    /// that is closed by the other side looks like the end of its process; what is still plain then ends.
+    /// Replaces the connections to other nodes by encrypted ones. Theirs to here they replace themselves, because
+    /// one that is closed by the other side looks like the end of its process; what is still plain then ends.
     public void encrypt() {
         peers.renew();
         clock().after(PATIENCE_MS, network::closePlaintextConnections);

@@ -1,21 +1,17 @@
 package io.chronik.server.wiring;
 
 import io.chronik.server.config.NodeConfig;
-import io.chronik.server.controller.ControllerChannel;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.partitions.LateTransactions;
 import io.chronik.server.partitions.PartitionMaintenance;
 import io.chronik.server.partitions.PartitionRegistry;
-import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicaFetchSettings;
 import io.chronik.server.replica.ReplicaFetchers;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.replica.ReplicationThrottles;
-import io.chronik.transactions.coordinator.TransactionSettings;
-import java.util.function.LongSupplier;
 
-/// The partition replicas of a node, and what brings them records from other nodes.
+/// The partition replicas of a node, and the fetchers that replicate records from other nodes.
 public record NodeReplicas(
         PartitionRegistry registry, NodeTopicSettings settings, ReplicationThrottles throttles, LateTransactions late) {
     private static final long HIGH_WATERMARKS_MS = 5_000;
@@ -25,59 +21,62 @@ public record NodeReplicas(
     private static final long IDLE_PRODUCERS_MS = 30_000;
     private static final long QUARANTINE_CHECK_MS = 3_600_000;
 
-    /// None is open yet: that comes with the metadata.
-    public static NodeReplicas open(
-            NodeResources ground, LongSupplier nodeEpoch, ControllerChannel controller, Lifecycle parts) {
-        NodeConfig config = ground.config();
-        ReplicationMeter meters = ground.metrics().replication();
+    /// Opens no replica yet; that follows the node's registration.
+    static NodeReplicas open(NodeResources resources, ClusterMember member) {
+        Lifecycle lifecycle = resources.lifecycle();
+        NodeConfig config = resources.config();
+        ReplicationMeter meters = resources.metrics().replication();
         var replication = config.cluster().replication();
         ReplicationThrottles throttles =
                 new ReplicationThrottles(config.nodeId(), config.settings().set(), meters);
         ReplicaFetchers fetchers = new ReplicaFetchers(
                 config.nodeId(),
-                nodeEpoch,
-                ground.peers().network(),
-                ground.strands()::lane,
+                member.session()::epoch,
+                resources.peers().network(),
+                resources.lanes()::lane,
                 new ReplicaFetchSettings(
                         replication.fetchWaitMaxMs(),
                         replication.fetchMaxBytes(),
                         replication.fetchResponseMaxBytes(),
                         (int) replication.fetchBackoffMs()),
-                new IsrProposals(
-                        config.nodeId(), nodeEpoch, controller, ground.strands().lane("in-sync sets"), meters),
+                member.isrProposals(meters),
                 meters,
                 throttles.follower());
         NodeTopicSettings settings = new NodeTopicSettings(config);
-        PartitionRegistry registry = parts.onStop(new PartitionRegistry(
+        PartitionRegistry registry = lifecycle.onStop(new PartitionRegistry(
                 config.nodeId(),
-                ground.store(),
-                name -> ground.peers().clocks().replicas().on(ground.strands().lane(name)),
-                ground.strands().workers(),
-                ground.clock(),
+                resources.store(),
+                name -> resources
+                        .peers()
+                        .clocks()
+                        .replicas()
+                        .on(resources.lanes().lane(name)),
+                resources.lanes().workers(),
+                resources.clock(),
                 settings,
                 fetchers,
                 replication.lagTimeMaxMs(),
-                ground.memory()::pool));
-        parts.onStop(ground.store().syncer());
-        parts.onStop(fetchers);
-        int longestMs = TransactionSettings.of(config.settings().set()).maxTimeoutMs();
-        return new NodeReplicas(registry, settings, throttles, new LateTransactions(longestMs, ground.clock()));
+                resources.memory()::pool));
+        lifecycle.onStop(resources.store().syncer());
+        lifecycle.onStop(fetchers);
+        int longestMs = config.settings().number("transaction.max.timeout.ms");
+        return new NodeReplicas(registry, settings, throttles, new LateTransactions(longestMs, resources.clock()));
     }
 
-    /// From now on they are looked after.
-    public void tend(NodeResources ground) {
-        NodeConfig config = ground.config();
-        Lanes strands = ground.strands();
-        PartitionMaintenance upkeep = registry.maintenance();
-        strands.every(config.storage().retentionCheckMs(), upkeep::deleteOldSegments);
-        strands.every(HIGH_WATERMARKS_MS, upkeep::writeHighWatermarks);
-        strands.every(config.cluster().replication().lagTimeMaxMs() / 2, upkeep::checkIsrs);
-        strands.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
-        strands.every(COMPACTION_CHECK_MS, upkeep::compact);
-        strands.every(IDLE_PRODUCERS_MS, upkeep::forgetIdleProducers);
-        strands.every(LATE_TRANSACTIONS_MS, () -> upkeep.logLateTransactions(late));
-        strands.every(
+    /// Starts the periodic tasks, such as retention, compaction and ISR checks.
+    void scheduleMaintenance(NodeResources resources) {
+        NodeConfig config = resources.config();
+        Lanes lanes = resources.lanes();
+        PartitionMaintenance maintenance = registry.maintenance();
+        lanes.every(config.storage().retentionCheckMs(), maintenance::deleteOldSegments);
+        lanes.every(HIGH_WATERMARKS_MS, maintenance::writeHighWatermarks);
+        lanes.every(config.cluster().replication().lagTimeMaxMs() / 2, maintenance::checkIsrs);
+        lanes.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
+        lanes.every(COMPACTION_CHECK_MS, maintenance::compact);
+        lanes.every(IDLE_PRODUCERS_MS, maintenance::forgetIdleProducers);
+        lanes.every(LATE_TRANSACTIONS_MS, () -> maintenance.logLateTransactions(late));
+        lanes.every(
                 QUARANTINE_CHECK_MS,
-                () -> ground.store().deleteOldQuarantine(ground.clock().retentionNowMs()));
+                () -> resources.store().deleteOldQuarantine(resources.clock().retentionNowMs()));
     }
 }

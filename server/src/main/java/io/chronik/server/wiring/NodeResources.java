@@ -10,6 +10,7 @@ import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Lifecycle;
+import io.chronik.server.feature.NodeContext;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.membership.ClusterDiscovery;
 import io.chronik.server.memory.NodeMemory;
@@ -17,68 +18,107 @@ import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.quorum.directory.MetadataDirectory;
 import io.chronik.server.startup.StartChecks;
-import io.chronik.server.tls.NodeTls;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// What a node stands on before it has a cluster: threads, its data directory, which it has locked, and the way to the
-/// other nodes.
+/// The second phase: what a node needs before it has a cluster. It locks and recovers the data directory, starts the
+/// event loops, and opens the internal listener, on which other nodes can ask which cluster it belongs to.
 ///
-/// @param tls of its own, between nodes and for clients
-/// @param internalAddress where others reach its internal listener
+/// @param internalAddress the address at which other nodes reach the internal listener
 public record NodeResources(
-        NodeConfig config,
-        NodeMetrics metrics,
+        ConfiguredNode node,
         NodeMemory memory,
-        Lanes strands,
         MetadataDirectory directory,
         LogStore store,
         WallClock clock,
         EventLoops loops,
         NodePeers peers,
-        NodeTls tls,
         HostPort internalAddress) {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeResources.class);
 
-    /// Blocks on the disk: after an unclean stop for the recovery.
-    public static NodeResources open(
-            NodeConfig config, NodeMetrics metrics, Lanes strands, NodeTls tls, Lifecycle parts, FatalFailure fatal)
-            throws Exception {
-        CompletableFuture<Void> codecs =
-                CompletableFuture.runAsync(() -> StartChecks.codecs(config), strands.workers());
-        // Read before anybody can ask for the cluster: "none yet" must be true when it is said.
+    /// Blocks on the disk, after an unclean shutdown for the length of the recovery.
+    public static NodeResources open(ConfiguredNode node) throws Exception {
+        NodeContext context = node.context();
+        NodeConfig config = context.config();
+        node.readiness().waitsFor("opening the log directory");
+        CompletableFuture<Void> codecs = CompletableFuture.runAsync(
+                () -> StartChecks.codecs(config), context.lanes().workers());
+
+        // Both come before the internal listener. A node that tells its peers "no cluster yet" must have read its
+        // identity, and must hold the lock of the directory.
         MetadataDirectory directory = new MetadataDirectory(config.storage().directory());
         directory.identity(config.nodeId());
-        // Before others are answered: the directory is locked here, or in use.
-        LogStore store = parts.onStop(FileLogStore.open(
-                new FileDisk(),
-                config.storage().directory(),
-                LogStoreOptions.defaults()
-                        .withProducerIdExpirationMs(config.storage().producerIdExpirationMs())
-                        .withTails(config.storage().directWrites()),
-                new SyncListener(metrics, fatal)));
+        LogStore store = context.lifecycle().onStop(openStore(node));
         if (!config.cluster().bootstrapsAlone()) directory.directoryId();
-        EventLoops loops = parts.onStop(EventLoops.start(Runtime.getRuntime().availableProcessors()));
+
+        EventLoops loops =
+                context.lifecycle().onStop(EventLoops.start(Runtime.getRuntime().availableProcessors()));
         CompletableFuture<HostPort> ownAddress = new CompletableFuture<>();
-        ApiHandler looking = request -> {
+        NodePeers peers = context.lifecycle()
+                .onStop(new NodePeers(
+                        config,
+                        loops,
+                        context.lanes().workers(),
+                        context.metrics().network(),
+                        node.tls().nodes(),
+                        discoveryHandler(config, directory, ownAddress)));
+        HostPort internal = ListenerAddresses.internalForOthers(
+                config.listeners(), peers.port(), () -> OwnHost.of(config.cluster(), config.nodeId()));
+        ownAddress.complete(internal);
+
+        codecs.join(); // A node with a broken codec must not bootstrap or join a cluster.
+        NodeMemory memory = new NodeMemory(
+                config.nodeId(),
+                Runtime.getRuntime().maxMemory(),
+                config.settings().set());
+        context.metrics().watch(memory);
+        // Not logged earlier, so that a start that is rejected prints only the reason.
+        node.http()
+                .address()
+                .ifPresent(
+                        address -> LOG.atInfo().addKeyValue("address", address).log("HTTP listening"));
+        return new NodeResources(node, memory, directory, store, new SystemClock(), loops, peers, internal);
+    }
+
+    private static LogStore openStore(ConfiguredNode node) throws Exception {
+        NodeConfig.Storage storage = node.context().config().storage();
+        return FileLogStore.open(
+                new FileDisk(),
+                storage.directory(),
+                LogStoreOptions.defaults()
+                        .withProducerIdExpirationMs(storage.producerIdExpirationMs())
+                        .withTails(storage.directWrites()),
+                new SyncListener(node.context().metrics(), node.fatal()));
+    }
+
+    /// Handles DescribeCluster from peers until this node has a cluster.
+    private static ApiHandler discoveryHandler(
+            NodeConfig config, MetadataDirectory directory, CompletableFuture<HostPort> ownAddress) {
+        return request -> {
             var _ = ownAddress.thenAccept(own ->
                     request.reply(new DescribeClusterResponse(ClusterDiscovery.withCandidacy(
                             ClusterDiscovery.response(
                                     directory.clusterId(), config.nodeId(), directory.directoryId(), own),
                             config.cluster().dynamicQuorum()))));
         };
-        NodePeers peers =
-                parts.onStop(new NodePeers(config, loops, strands.workers(), metrics.network(), tls.nodes(), looking));
-        HostPort internal = ListenerAddresses.internalForOthers(
-                config.listeners(), peers.port(), () -> OwnHost.of(config.cluster(), config.nodeId()));
-        ownAddress.complete(internal);
-        codecs.join(); // Before anything is founded or joined.
-        NodeMemory memory = new NodeMemory(
-                config.nodeId(),
-                Runtime.getRuntime().maxMemory(),
-                config.settings().set());
-        metrics.watch(memory);
-        return new NodeResources(
-                config, metrics, memory, strands, directory, store, new SystemClock(), loops, peers, tls, internal);
+    }
+
+    NodeConfig config() {
+        return node.context().config();
+    }
+
+    NodeMetrics metrics() {
+        return node.context().metrics();
+    }
+
+    Lanes lanes() {
+        return node.context().lanes();
+    }
+
+    Lifecycle lifecycle() {
+        return node.context().lifecycle();
     }
 
     private record SyncListener(NodeMetrics metrics, FatalFailure fatal) implements DiskSyncer.Listener {

@@ -2,7 +2,6 @@ package io.chronik.server.wiring;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.membership.ControllerSession;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,11 +19,11 @@ public record ReadinessCheck(
 
     public Optional<String> obstacle() {
         int controller = metadata.controllerId();
-        if (controller >= 0 && membership.serving()) return Optional.empty();
+        if (controller >= 0 && membership.isServing()) return Optional.empty();
         Optional<String> missing = missingController.get();
         if (missing.isPresent()) return missing;
         if (controller < 0) return Optional.of("no controller; an election is under way");
-        if (membership.nodeEpoch() == ControllerSession.NO_EPOCH)
+        if (!membership.isRegistered())
             return Optional.of("waiting for the controller, node " + controller + ", to register this node");
         int assigned = assigned(metadata.image());
         int open = registry.all().size() + registry.offlineCount();

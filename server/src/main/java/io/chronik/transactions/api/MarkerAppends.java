@@ -1,22 +1,22 @@
 package io.chronik.transactions.api;
 
-import io.chronik.groups.coordinator.Groups;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.ErrorMapping;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.coordinator.TransactionParticipant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.TransactionResult;
 
 /// Writes the ends of transactions to partitions that this node leads. Those of `__consumer_offsets` go through the
 /// group coordinator, which has pending offsets to decide about. Any thread.
-public record MarkerAppends(PartitionLookup lookup, Groups groups) {
+record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
     /// For replicas that are not in sync any more, until the in-sync set shrinks.
     private static final int TIMEOUT_MS = 15_000;
 
@@ -26,20 +26,17 @@ public record MarkerAppends(PartitionLookup lookup, Groups groups) {
             EndMarker marker, short transactionVersion, TopicPartition partition, IntPredicate countsIn) {
         if (!marker.hasProducer()) return CompletableFuture.completedFuture(Errors.INVALID_PRODUCER_ID_MAPPING);
         PartitionLookup.Found found = lookup.find(partition.topic(), Uuid.ZERO_UUID, partition.partition());
-        if (partition.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
+        Optional<TransactionParticipant> participant = coordinators.participant(partition.topic());
+        if (participant.isPresent()) {
             // The coordinator takes its events in order, and writes in its own leader epoch only.
             int leaderEpoch = found instanceof PartitionLookup.Found.Local(Partition replica)
                     ? replica.view().leaderEpoch()
                     : -1;
             if (!countsIn.test(leaderEpoch)) return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
-            return groups.completeTransaction(
-                            partition,
-                            marker.producerId(),
-                            marker.producerEpoch(),
-                            marker.coordinatorEpoch(),
-                            marker.aborts() ? TransactionResult.ABORT : TransactionResult.COMMIT,
-                            transactionVersion)
-                    .handle((_, failure) -> failure == null ? Errors.NONE : ofGroups(failure));
+            return participant
+                    .get()
+                    .completeTransaction(partition, marker, transactionVersion)
+                    .handle((_, failure) -> failure == null ? Errors.NONE : asPartitionError(failure));
         }
         return switch (found) {
             case PartitionLookup.Found.Missing(Errors error) -> CompletableFuture.completedFuture(error);
@@ -62,7 +59,7 @@ public record MarkerAppends(PartitionLookup lookup, Groups groups) {
     }
 
     /// The sender knows partitions and their leaders, and nothing of group coordinators.
-    private static Errors ofGroups(Throwable failure) {
+    private static Errors asPartitionError(Throwable failure) {
         Errors error = Errors.forException(CoordinatorRequest.causeOf(failure));
         return switch (error) {
             case COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, NOT_COORDINATOR ->

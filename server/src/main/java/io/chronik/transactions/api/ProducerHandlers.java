@@ -2,13 +2,12 @@ package io.chronik.transactions.api;
 
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
-import io.chronik.server.coordinator.CoordinatorTopics;
+import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.transactions.coordinator.ProducerAndEpoch;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.Transactions;
 import java.util.Set;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
@@ -31,12 +30,12 @@ final class ProducerHandlers {
     private static final short END_WITH_FENCED = 2;
 
     private final CoordinatorTopic topic;
-    private final CoordinatorTopic groupsTopic;
+    private final Coordinators coordinators;
     private final Transactions transactions;
 
-    ProducerHandlers(CoordinatorTopics topics, Transactions transactions) {
-        this.topic = topics.of(CoordinatorType.TRANSACTION);
-        this.groupsTopic = topics.of(CoordinatorType.GROUP);
+    ProducerHandlers(Coordinators coordinators, Transactions transactions) {
+        this.topic = coordinators.topic(CoordinatorType.TRANSACTION);
+        this.coordinators = coordinators;
         this.transactions = transactions;
     }
 
@@ -62,6 +61,7 @@ final class ProducerHandlers {
     void addOffsets(ClientRequest request) {
         CoordinatorRequest call = new CoordinatorRequest(request, ADD_OFFSETS_WITH_FENCED);
         AddOffsetsToTxnRequestData data = ((AddOffsetsToTxnRequest) request.body()).data();
+        CoordinatorTopic groupsTopic = coordinators.topic(CoordinatorType.GROUP);
         call.replyWith(
                 topic,
                 () -> groupsTopic
@@ -69,13 +69,9 @@ final class ProducerHandlers {
                         .thenCompose(_ -> transactions.add(
                                 data.transactionalId(),
                                 new ProducerAndEpoch(data.producerId(), data.producerEpoch()),
-                                Set.of(offsetsOf(data.groupId())),
+                                Set.of(groupsTopic.partitionOf(data.groupId())),
                                 Transaction.CLASSIC))
                         .thenApply(_ -> new AddOffsetsToTxnResponse(new AddOffsetsToTxnResponseData())));
-    }
-
-    private TopicPartition offsetsOf(String groupId) {
-        return groupsTopic.partitionOf(groupId);
     }
 
     void end(ClientRequest request) {

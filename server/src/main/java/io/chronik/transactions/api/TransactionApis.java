@@ -1,54 +1,93 @@
 package io.chronik.transactions.api;
 
+import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
+import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.records.PartitionLookup;
+import io.chronik.server.api.records.TransactionVerifier;
 import io.chronik.server.controller.MetadataService;
-import io.chronik.server.coordinator.CoordinatorApis;
-import io.chronik.server.coordinator.CoordinatorTopics;
+import io.chronik.server.coordinator.CoordinatorTopic;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.partitions.PartitionRegistry;
+import io.chronik.server.peer.PeerNetwork;
+import io.chronik.transactions.coordinator.MarkerWriter;
 import io.chronik.transactions.coordinator.ProducerIds;
+import io.chronik.transactions.coordinator.TransactionMeter;
 import io.chronik.transactions.coordinator.Transactions;
-import java.util.EnumMap;
-import java.util.Map;
-import org.apache.kafka.common.protocol.ApiKeys;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
-/// The requests that go to the transaction coordinator, and the one that it sends.
-///
-/// @param ids for producers without a transactional id
-/// @param markers writes the ends of transactions to the partitions of this node
-public record TransactionApis(
-        Transactions transactions, ProducerIds ids, MarkerAppends markers, MetadataService metadata)
-        implements CoordinatorApis {
-    @Override
-    public CoordinatorType type() {
-        return CoordinatorType.TRANSACTION;
+/// Connects a transaction coordinator to its node, and dispatches the transaction APIs to their handlers.
+public final class TransactionApis implements ApiHandler {
+    /// The parts of a node that transactions use.
+    ///
+    /// @param lanes creates a lane with the given name
+    public record Context(
+            int nodeId,
+            MetadataService metadata,
+            PartitionRegistry replicas,
+            Coordinators coordinators,
+            PeerNetwork peers,
+            Function<String, Lane> lanes,
+            TransactionMeter meter) {}
+
+    /// Builds the state machine: with threads in a node, on lanes in the simulator.
+    @FunctionalInterface
+    public interface CoordinatorFactory {
+        /// `version` returns the cluster's `transaction.version`.
+        Transactions create(ProducerIds ids, MarkerWriter markers, IntSupplier version);
     }
 
-    @Override
+    private final Transactions transactions;
+    private final TransactionCoordinatorClient client;
+    private final ProducerHandlers producers;
+    private final TransactionAdminHandlers admin;
+    private final ApiHandler initProducerId;
+    private final ApiHandler addPartitions;
+    private final ApiHandler writeMarkers;
+
+    public TransactionApis(Context node, CoordinatorFactory factory) {
+        MetadataService metadata = node.metadata;
+        CoordinatorTopic topic = node.coordinators.topic(CoordinatorType.TRANSACTION);
+        ProducerIds ids = new ProducerIdBlock(node.nodeId, metadata, node.lanes.apply("producer ids"));
+        Lane timers = node.lanes.apply("transactions between nodes");
+        PeerLeaders leaders = new PeerLeaders(node.peers, timers);
+        MarkerAppends markers = new MarkerAppends(new PartitionLookup(metadata, node.replicas), node.coordinators);
+
+        transactions = factory.create(
+                ids,
+                new MarkerSender(node.nodeId, metadata::image, markers, leaders, timers, node.meter),
+                () -> FeatureUpdates.level(metadata.image(), FeatureUpdates.TRANSACTIONS));
+        client = new TransactionCoordinatorClient(node.nodeId, transactions, topic, leaders, timers);
+        producers = new ProducerHandlers(node.coordinators, transactions);
+        admin = new TransactionAdminHandlers(topic, transactions);
+        initProducerId = new InitProducerIdHandler(ids, producers::init);
+        addPartitions = new AddPartitionsHandler(topic, transactions, metadata);
+        writeMarkers = new WriteMarkersHandler(markers, new LateMarkers());
+    }
+
     public Coordinator<?> coordinator() {
         return transactions.coordinator();
     }
 
-    @Override
-    public Map<ApiKeys, ApiHandler> handlers(CoordinatorTopics topics) {
-        ProducerHandlers producers = new ProducerHandlers(topics, transactions);
-        TransactionAdminHandlers admin = new TransactionAdminHandlers(topics.of(type()), transactions);
-        Map<ApiKeys, ApiHandler> all = new EnumMap<>(ApiKeys.class);
-        all.put(ApiKeys.INIT_PRODUCER_ID, new InitProducerIdHandler(ids, producers::init));
-        all.put(ApiKeys.ADD_OFFSETS_TO_TXN, producers::addOffsets);
-        all.put(ApiKeys.END_TXN, producers::end);
-        all.put(ApiKeys.DESCRIBE_TRANSACTIONS, admin::describe);
-        all.put(ApiKeys.LIST_TRANSACTIONS, admin::list);
-        all.putAll(ofNodes(topics));
-        return all;
+    public TransactionVerifier.Coordinators client() {
+        return client;
     }
 
-    /// What nodes ask of each other for transactions; clients may, too.
-    public Map<ApiKeys, ApiHandler> ofNodes(CoordinatorTopics topics) {
-        return Map.of(
-                ApiKeys.ADD_PARTITIONS_TO_TXN,
-                new AddPartitionsHandler(topics.of(type()), transactions, metadata),
-                ApiKeys.WRITE_TXN_MARKERS,
-                new WriteMarkersHandler(markers, new LateMarkers()));
+    @Override
+    public void handle(ClientRequest request) {
+        switch (request.header().apiKey()) {
+            case INIT_PRODUCER_ID -> initProducerId.handle(request);
+            case ADD_PARTITIONS_TO_TXN -> addPartitions.handle(request);
+            case ADD_OFFSETS_TO_TXN -> producers.addOffsets(request);
+            case END_TXN -> producers.end(request);
+            case WRITE_TXN_MARKERS -> writeMarkers.handle(request);
+            case DESCRIBE_TRANSACTIONS -> admin.describe(request);
+            case LIST_TRANSACTIONS -> admin.list(request);
+            default -> throw new IllegalArgumentException(request.header().apiKey() + " is not a transaction API");
+        }
     }
 }

@@ -1,10 +1,11 @@
-/// Transactions on a node: the requests that go to their coordinator, and what that asks of other nodes.
+/// The handlers of the transaction APIs, the permissions that each API needs, and the requests that nodes exchange
+/// for a transaction.
 ///
-/// Start reading at [TransactionApis][io.chronik.transactions.api.TransactionApis]. A partition's leader asks the
-/// coordinator by [TransactionCoordinatorClient][io.chronik.transactions.api.TransactionCoordinatorClient] before it
-/// takes a
-/// transaction's first records; the coordinator tells the leaders by
-/// [MarkerSender][io.chronik.transactions.api.MarkerSender] that it has ended.
+/// Start reading at [TransactionApis][io.chronik.transactions.api.TransactionApis]. Before a partition leader
+/// appends the first records of a transaction, it asks the coordinator through
+/// [TransactionCoordinatorClient][io.chronik.transactions.api.TransactionCoordinatorClient]. When the transaction
+/// ends, the coordinator writes markers to the leaders through
+/// [MarkerSender][io.chronik.transactions.api.MarkerSender].
 @NullMarked
 package io.chronik.transactions.api;
 

@@ -80,7 +80,7 @@ class AllVersionsTest {
     }
 
     static Stream<Arguments> served() {
-        return server.coordinators.handlers().keySet().stream()
+        return server.handlers.keySet().stream()
                 .sorted()
                 .flatMap(api -> versions(api).mapToObj(version -> Arguments.of(api, version)));
     }

@@ -1,18 +1,24 @@
 package io.chronik.groups.api;
 
+import io.chronik.base.Lazy;
 import io.chronik.coordinators.InMemoryCoordinatorLog;
+import io.chronik.groups.GroupsFeature;
 import io.chronik.groups.coordinator.GroupSettings;
 import io.chronik.groups.coordinator.Groups;
+import io.chronik.groups.monitoring.GroupTimelines;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.server.api.AdvertisedAddress.Endpoint;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.controller.InMemoryMetadata;
 import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.net.RecordedConnection;
 import io.chronik.server.net.RecordedRequest;
+import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,9 +36,10 @@ import org.apache.kafka.common.requests.AbstractResponse;
 final class GroupServer implements AutoCloseable {
     final InMemoryCoordinatorLog log;
     final InMemoryMetadata metadata = new InMemoryMetadata();
-    final Coordinators coordinators;
+    final Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
+    private final Coordinators coordinators;
     private final Groups groups;
-    private final Lanes strands = new Lanes((lane, failure) -> {
+    private final Lanes lanes = new Lanes((lane, failure) -> {
         throw new AssertionError(lane, failure);
     });
 
@@ -46,13 +53,17 @@ final class GroupServer implements AutoCloseable {
                 new HashMap<>(Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
         settings.putAll(properties);
         groups = new Groups(InMemoryMetadata.NODE_ID, GroupSettings.of(settings), log);
-        coordinators = new Coordinators(
-                InMemoryMetadata.NODE_ID,
-                List.of(new GroupApis(groups, metadata)),
-                metadata,
-                (nodeId, connection) ->
-                        Optional.of(new Endpoint(connection.local().getAddress().getHostAddress(), 9000 + nodeId)),
-                strands.lane("groups"));
+        coordinators = new Coordinators(InMemoryMetadata.NODE_ID, metadata, _ -> log, _ -> {}, lanes.lane("groups"));
+        ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
+        GroupsFeature.register(
+                apis,
+                coordinators,
+                new Lazy<>(() -> new GroupApis(groups, new GroupTimelines(), coordinators, metadata)));
+        handlers.putAll(apis.freeze().forClients());
+        handlers.put(
+                ApiKeys.FIND_COORDINATOR,
+                coordinators.findCoordinatorHandler((nodeId, connection) ->
+                        Optional.of(new Endpoint(connection.local().getAddress().getHostAddress(), 9000 + nodeId))));
         metadata.addListener(delta -> elect(delta.before(), delta.after()));
     }
 
@@ -78,7 +89,7 @@ final class GroupServer implements AutoCloseable {
     CompletableFuture<AbstractResponse> send(ApiKeys api, int version, ApiMessage data) {
         RecordedRequest request =
                 new RecordedRequest(RecordedRequest.received(api, version, data), new RecordedConnection());
-        Objects.requireNonNull(coordinators.handlers().get(api)).handle(request);
+        Objects.requireNonNull(handlers.get(api)).handle(request);
         return request.sent();
     }
 
@@ -93,6 +104,6 @@ final class GroupServer implements AutoCloseable {
     @Override
     public void close() {
         coordinators.close();
-        strands.close();
+        lanes.close();
     }
 }

@@ -1,11 +1,11 @@
 package io.chronik.security.authorization;
 
+import io.chronik.groups.api.GroupAuthorization;
+import io.chronik.groups.api.OffsetAuthorization;
 import io.chronik.security.api.SecurityAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
-import io.chronik.server.authorization.core.GroupAuthorization;
-import io.chronik.server.authorization.core.OffsetAuthorization;
-import io.chronik.server.authorization.core.TransactionAuthorization;
+import io.chronik.transactions.api.TransactionAuthorization;
 import java.util.stream.Stream;
 
 /// The authorization table of a node with all built-in features.

@@ -2,21 +2,16 @@ package io.chronik.server.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.metrics.MetricsSource.Group;
 import io.chronik.server.metrics.MetricsSource.Node;
-import io.chronik.server.metrics.MetricsSource.Offset;
 import io.chronik.server.metrics.MetricsSource.Partition;
 import io.chronik.server.metrics.MetricsSource.Raft;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.metrics.MetricsSource.Topic;
-import io.chronik.server.metrics.MetricsSource.Transactions;
 import io.chronik.server.metrics.MetricsSource.Undecided;
-import io.chronik.transactions.coordinator.TransactionMeter.Count;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -31,9 +26,6 @@ class NodeMetricsTest {
                     new Partition("a", 0, 1, 1, true, 1, 1, 1, 5, 100, 4096, new Undecided(12, 90_500, false)),
                     new Partition("a", 1, 1, 2, true, 3, 1, 2, 0, 20, 10, new Undecided(1, 2_000_000, true)),
                     new Partition("b", 0, -1, 1, false, 1, 1, 1, 0, 0, 0, Undecided.NONE)),
-            List.of(new Group(
-                    "g", 2, List.of(new Offset("a", 0, 90, 100, 7), new Offset("a", 1, 25, 20, 0)), Map.of())),
-            new Transactions(Optional.of(3), 120, 80),
             true,
             1,
             2,
@@ -48,7 +40,7 @@ class NodeMetricsTest {
     }
 
     @Test
-    void partitionsAndGroupsHaveTheNamesOfKafkaExporter() throws Exception {
+    void partitionsHaveTheNamesOfKafkaExporter() throws Exception {
         assertThat(scrape(new NodeMetrics(() -> Optional.of(STATE))).lines())
                 .contains(
                         "kafka_brokers 1.0",
@@ -58,12 +50,7 @@ class NodeMetricsTest {
                         "kafka_topic_partition_oldest_offset{partition=\"0\",topic=\"a\"} 5.0",
                         "kafka_topic_partition_in_sync_replica{partition=\"1\",topic=\"a\"} 1.0",
                         "kafka_topic_partition_leader_is_preferred{partition=\"1\",topic=\"a\"} 0.0",
-                        "kafka_topic_partition_under_replicated_partition{partition=\"1\",topic=\"a\"} 1.0",
-                        "kafka_consumergroup_current_offset{consumergroup=\"g\",partition=\"0\",topic=\"a\"} 90.0",
-                        "kafka_consumergroup_lag{consumergroup=\"g\",partition=\"0\",topic=\"a\"} 10.0",
-                        "kafka_consumergroup_lag{consumergroup=\"g\",partition=\"1\",topic=\"a\"} 0.0",
-                        "kafka_consumergroup_lag_sum{consumergroup=\"g\",topic=\"a\"} 10.0",
-                        "kafka_consumergroup_members{consumergroup=\"g\"} 2.0");
+                        "kafka_topic_partition_under_replicated_partition{partition=\"1\",topic=\"a\"} 1.0");
     }
 
     @Test
@@ -119,31 +106,9 @@ class NodeMetricsTest {
     }
 
     @Test
-    void transactionsAreCountedAndSoIsWhoWaitsForThem() throws Exception {
-        // Given
-        NodeMetrics metrics = new NodeMetrics(() -> Optional.of(STATE));
-        // When
-        metrics.transactions().add(Count.STARTED, 5);
-        metrics.transactions().increment(Count.COMMITTED);
-        metrics.transactions().increment(Count.ABORTED);
-        metrics.transactions().increment(Count.TIMED_OUT);
-        metrics.transactions().add(Count.MARKERS_WAITING, 4);
-        metrics.transactions().add(Count.MARKERS_WAITING, -1);
-        metrics.transactions().increment(Count.MARKERS_RETRIED);
-        // Then
-        assertThat(scrape(metrics).lines())
+    void readsThatAnOpenTransactionBlocksAreReported() throws Exception {
+        assertThat(scrape(new NodeMetrics(() -> Optional.of(STATE))).lines())
                 .contains(
-                        "chronik_transactions_open 3.0",
-                        "chronik_transactions_started_total 5.0",
-                        "chronik_transactions_committed_total 1.0",
-                        "chronik_transactions_aborted_total 1.0",
-                        "chronik_transactions_timed_out_total 1.0",
-                        "chronik_transaction_markers_waiting 3.0",
-                        "chronik_transaction_markers_retried_total 1.0",
-                        "kafka_coordinator_transaction_transactionmarkerchannelmanager_unknowndestinationqueuesize 0.0",
-                        "kafka_coordinator_transaction_transactionmarkerchannelmanager_logappendretryqueuesize 0.0",
-                        "kafka_server_transaction_coordinator_metrics_partition_load_time_max 120.0",
-                        "kafka_server_transaction_coordinator_metrics_partition_load_time_avg 80.0",
                         "kafka_cluster_partition_laststableoffsetlag{partition=\"0\",topic=\"a\"} 12.0",
                         "kafka_server_replicamanager_partitionswithlatetransactionscount 1.0",
                         "chronik_last_stable_offset_age_seconds{topic=\"a\"} 2000.0");
@@ -167,8 +132,7 @@ class NodeMetricsTest {
         metrics.produced().onProduced("a", 1000);
         assertThat(scrape(metrics)).contains("bytesin_total{topic=\"a\"} 1000.0");
         // When
-        state.set(new State(
-                STATE.nodes(), List.of(), List.of(), List.of(), STATE.transactions(), true, 0, 0, 0, 0, STATE.raft()));
+        state.set(new State(STATE.nodes(), List.of(), List.of(), true, 0, 0, 0, 0, STATE.raft()));
         // Then
         for (int i = 0; i < 3; i++)
             assertThat(scrape(metrics)).contains("bytesin_total 1000.0").doesNotContain("{topic=\"a\"}");
@@ -184,27 +148,6 @@ class NodeMetricsTest {
         NodeMetrics metrics = new NodeMetrics(Optional::empty);
         metrics.fetched().onFetchFailed("made up");
         assertThat(scrape(metrics)).contains("failedfetchrequests_total 1.0").doesNotContain("made up");
-    }
-
-    @Test
-    void aLagSumThatLacksPartitionsIsNotTold() throws Exception {
-        Group group =
-                new Group("g", 1, List.of(new Offset("a", 0, 90, 100, 7), new Offset("a", 1, 25, -1, -1)), Map.of());
-        State state = new State(
-                STATE.nodes(),
-                STATE.topics(),
-                List.of(),
-                List.of(group),
-                STATE.transactions(),
-                true,
-                0,
-                0,
-                0,
-                0,
-                STATE.raft());
-        assertThat(scrape(new NodeMetrics(() -> Optional.of(state))))
-                .contains("kafka_consumergroup_current_offset_sum{consumergroup=\"g\",topic=\"a\"} 115.0")
-                .doesNotContain("kafka_consumergroup_lag_sum");
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.chronik.server.config.NodeConfig.Storage;
 import io.chronik.server.config.NodeConfig.Topics;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.config.validation.ClusterConfigParser;
-import io.chronik.server.config.validation.CoordinatorConfigValidator;
 import io.chronik.server.config.validation.GroupConfigValidator;
 import io.chronik.server.config.validation.ListenerConfigParser;
 import io.chronik.server.config.validation.ZooKeeperConfigValidator;
@@ -26,17 +25,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Puts a [NodeConfig] together, later places winning: defaults, server.properties, `KAFKA_*` variables, `--set`,
-/// flags. Reads that file and those that its placeholders name, and changes nothing. Every problem found is reported at
-/// once, as [ConfigProblem].
+/// flags. Reads that file and those that its placeholders name, and changes nothing. Every problem found is
+/// reported at once, as [ConfigProblem].
 public final class NodeConfigLoader {
     private static final String UNKNOWN = "config.unknown";
 
     private final KafkaConfigCatalog catalog;
+    private final BiConsumer<NodeSettings, List<String>> featureChecks;
 
+    /// Without the checks of features.
     public NodeConfigLoader(KafkaConfigCatalog catalog) {
+        this(catalog, (_, _) -> {});
+    }
+
+    /// `featureChecks` adds a message to the list for each problem that a feature has with the settings.
+    public NodeConfigLoader(KafkaConfigCatalog catalog, BiConsumer<NodeSettings, List<String>> featureChecks) {
+        this.featureChecks = featureChecks;
         this.catalog = catalog;
     }
 
@@ -68,7 +76,7 @@ public final class NodeConfigLoader {
         return make(settings, new CrossSettingChecks(problems, places.merged(), providers::redact), notices);
     }
 
-    private static NodeConfig make(NodeSettings settings, CrossSettingChecks rules, List<String> notices) {
+    private NodeConfig make(NodeSettings settings, CrossSettingChecks rules, List<String> notices) {
         NodeSettings ofCombinedNode = rules.follow(problems -> {
             ClusterConfigParser.checkRoles(settings, problems);
             return settings;
@@ -84,7 +92,7 @@ public final class NodeConfigLoader {
         });
         rules.follow(problems -> {
             GroupConfigValidator.check(settings, problems);
-            if (problems.isEmpty()) CoordinatorConfigValidator.check(settings, problems);
+            if (problems.isEmpty()) featureChecks.accept(settings, problems);
             return settings;
         });
         rules.follow(_ -> HttpConfig.of(settings));

@@ -85,7 +85,6 @@ class ReportedSettingsTest {
     /// These were noticed only after the node had written its data directory, or at the first topic.
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        group.consumer.assignors=com.example.Mine | group.consumer.assignors
         offsets.topic.compression.codec=9         | must be between 0 and 4
         controller.quorum.fetch.timeout.ms=300    | must be more than chronik.metadata.fetch.wait.ms
         log.roll.ms=0                             | must be at least 1

@@ -1,0 +1,77 @@
+package io.chronik.groups;
+
+import io.chronik.base.Lazy;
+import io.chronik.base.MemoryKind;
+import io.chronik.groups.api.GroupApis;
+import io.chronik.groups.api.GroupAuthorization;
+import io.chronik.groups.api.OffsetAuthorization;
+import io.chronik.groups.coordinator.GroupSettings;
+import io.chronik.groups.coordinator.Groups;
+import io.chronik.groups.monitoring.GroupMonitor;
+import io.chronik.groups.monitoring.GroupTimelines;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.ApiRegistry;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.Feature;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
+
+/// Serves the consumer group APIs. The coordinator is built by the first group request, or as soon as
+/// `__consumer_offsets` exists.
+public final class GroupsFeature implements Feature {
+    @Override
+    public String name() {
+        return "groups";
+    }
+
+    /// Kafka's group coordinator has constraints of its own. Check them now, rather than when it is first needed.
+    @Override
+    public void checkSettings(NodeSettings settings, List<String> problems) {
+        List<String> set = settings.set().keySet().stream()
+                .filter(name -> name.startsWith("group.") || name.startsWith("offset"))
+                .toList();
+        if (set.isEmpty()) return;
+        try {
+            var _ = GroupSettings.of(settings.set());
+        } catch (KafkaException | IllegalArgumentException e) {
+            problems.add("the group coordinator rejects a setting: " + e.getMessage() + "; correct or remove it, among "
+                    + String.join(", ", set));
+        }
+    }
+
+    @Override
+    public void install(ClusterContext cluster) {
+        register(cluster.apis(), cluster.coordinators(), new Lazy<>(() -> build(cluster)));
+    }
+
+    /// The simulator and tests call this with a coordinator of their own making.
+    public static void register(ApiRegistry apis, Coordinators coordinators, Supplier<GroupApis> groups) {
+        String topic = Topic.GROUP_METADATA_TOPIC_NAME;
+        coordinators.add(CoordinatorType.GROUP, topic, () -> groups.get().coordinator());
+        coordinators.addParticipant(
+                topic, (partition, marker, version) -> groups.get().completeTransaction(partition, marker, version));
+        ApiHandler handler = request -> groups.get().handle(request);
+        Stream.concat(GroupAuthorization.all(), OffsetAuthorization.all())
+                .forEach(authorization -> apis.add(authorization, handler));
+    }
+
+    private static GroupApis build(ClusterContext cluster) {
+        Groups groups = new Groups(
+                cluster.nodeId(),
+                GroupSettings.of(cluster.node().config().settings().set()),
+                cluster.coordinators().log(),
+                cluster.security().topicAuthorizer(),
+                cluster.memory().pool(MemoryKind.GROUPS));
+        GroupTimelines timelines = new GroupTimelines();
+        GroupMonitor monitor = new GroupMonitor(cluster, groups, timelines);
+        cluster.sampler().add(monitor);
+        cluster.node().metrics().register(monitor);
+        return new GroupApis(groups, timelines, cluster.coordinators(), cluster.metadata());
+    }
+}

@@ -1,0 +1,50 @@
+package io.chronik.server.feature;
+
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.AuthorizationTable;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/// The Kafka requests that features serve. A handler can only be registered together with the permissions that its
+/// request needs, and every registered API is advertised in ApiVersions.
+public final class ApiRegistry {
+    private final AuthorizationTable table;
+    private final Map<ApiKeys, ApiHandler> forClients = new EnumMap<>(ApiKeys.class);
+    private final Map<ApiKeys, ApiHandler> forNodes = new EnumMap<>(ApiKeys.class);
+    private boolean frozen;
+
+    /// The handlers of all features, by API.
+    ///
+    /// @param forNodes those that the internal listener serves as well
+    public record Handlers(Map<ApiKeys, ApiHandler> forClients, Map<ApiKeys, ApiHandler> forNodes) {}
+
+    public ApiRegistry(AuthorizationTable table) {
+        this.table = table;
+    }
+
+    /// Serves the API that `authorization` names on the client listeners. `handler` sees only the parts of a request
+    /// that the client is authorized for.
+    public void add(ApiAuthorization<?, ?> authorization, ApiHandler handler) {
+        ApiKeys api = authorization.api();
+        if (frozen) throw new IllegalStateException(api + " must be registered during the install phase");
+        if (forClients.putIfAbsent(api, handler) != null)
+            throw new IllegalArgumentException(api + " is registered twice");
+        table.add(authorization);
+    }
+
+    /// Like [#add], for an API that nodes also send to each other. The internal listener serves it without ACLs. It
+    /// advertises its APIs before features are installed, so [Apis][io.chronik.server.api.Apis] must list this one.
+    public void addInterBroker(ApiAuthorization<?, ?> authorization, ApiHandler handler) {
+        add(authorization, handler);
+        forNodes.put(authorization.api(), handler);
+    }
+
+    /// Ends registration. The node calls this after the install phase.
+    public Handlers freeze() {
+        frozen = true;
+        return new Handlers(Collections.unmodifiableMap(forClients), Collections.unmodifiableMap(forNodes));
+    }
+}

@@ -1,0 +1,24 @@
+package io.chronik.server.feature;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+
+/// The problems that features report about this node. `chronik health` and the console show them as findings.
+/// Thread-safe.
+public final class HealthChecks {
+    /// The read-only setting through which DescribeConfigs reports the findings, one per line.
+    public static final String SETTING = "chronik.health.findings";
+
+    private final List<Supplier<List<String>>> checks = new CopyOnWriteArrayList<>();
+
+    /// `check` returns one sentence for each current problem: what is wrong, and what to do about it. It is called
+    /// on a worker thread whenever a client describes this node's configuration, so it must be quick.
+    public void add(Supplier<List<String>> check) {
+        checks.add(check);
+    }
+
+    public List<String> findings() {
+        return checks.stream().flatMap(check -> check.get().stream()).toList();
+    }
+}

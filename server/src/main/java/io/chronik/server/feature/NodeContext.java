@@ -1,0 +1,13 @@
+package io.chronik.server.feature;
+
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.http.Router;
+import io.chronik.server.lane.Lanes;
+import io.chronik.server.metrics.NodeMetrics;
+
+/// What a feature can use from the [configure][Feature#configure] phase on, before the node has a cluster.
+///
+/// @param lanes creates serial executors, and runs blocking and periodic work on the node's shared threads
+/// @param router the routes of the HTTP port. They are served while the node is still starting.
+public record NodeContext(
+        NodeConfig config, Lanes lanes, Router router, NodeMetrics metrics, HealthChecks health, Lifecycle lifecycle) {}

@@ -1,0 +1,79 @@
+package io.chronik.server.history;
+
+import io.chronik.admin.ChronikTaggedField;
+import io.chronik.admin.cluster.StatsSample;
+import io.chronik.log.LogStore;
+import io.chronik.replication.Partition;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.metrics.Traffic;
+import io.chronik.server.net.DelegatingRequest;
+import io.chronik.server.partitions.PartitionRegistry;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/// The node's recent throughput, fsync latency, under-replicated partitions and disk space. Clients fetch them
+/// through a tagged field of DescribeLogDirs.
+public final class StatsHistory implements Sampler.Probe {
+    private final NodeMetrics metrics;
+    private final LogStore store;
+    private final PartitionRegistry registry;
+    private Traffic previous;
+    private volatile List<StatsSample> history = List.of();
+
+    public StatsHistory(NodeMetrics metrics, LogStore store, PartitionRegistry registry) {
+        this.metrics = metrics;
+        this.store = store;
+        this.registry = registry;
+        this.previous = metrics.traffic();
+    }
+
+    /// Wraps the handler of DescribeLogDirs, to add the history to the response if the request asks for it.
+    public ApiHandler addedTo(ApiHandler describeLogDirs) {
+        return request -> describeLogDirs.handle(new DelegatingRequest(request) {
+            @Override
+            public void reply(AbstractResponse response) {
+                if (ChronikTaggedField.isRequestedIn(body().data()))
+                    ChronikTaggedField.put(response.data(), out -> ChronikTaggedField.writeAll(out, history));
+                super.reply(response);
+            }
+        });
+    }
+
+    @Override
+    public void sample() {
+        Traffic before = previous;
+        previous = metrics.traffic();
+        remember(stats(before, previous));
+    }
+
+    private StatsSample stats(Traffic before, Traffic now) {
+        double seconds = (now.timeNs() - before.timeNs()) / 1e9;
+        LogStore.Usage disk = store.usage();
+        long underReplicated = registry.all().stream()
+                .map(Partition::view)
+                .filter(view -> view.leading()
+                        && view.assignment().isr().size()
+                                < view.assignment().replicas().size())
+                .count();
+        return new StatsSample(
+                Math.round((double) System.currentTimeMillis() / StatsSample.STEP_MS) * StatsSample.STEP_MS,
+                (now.recordsIn() - before.recordsIn()) / seconds,
+                (now.bytesIn() - before.bytesIn()) / seconds,
+                (now.bytesOut() - before.bytesOut()) / seconds,
+                now.fsyncs().quantileSince(before.fsyncs(), 0.99) / 1e6,
+                (int) underReplicated,
+                disk.usableBytes(),
+                disk.totalBytes());
+    }
+
+    /// Also drops samples that are newer than this one, because the clock may have been set back.
+    private void remember(StatsSample sample) {
+        long oldestMs = sample.timeMs() - StatsSample.STEPS * StatsSample.STEP_MS;
+        history = Stream.concat(
+                        history.stream().filter(old -> old.timeMs() > oldestMs && old.timeMs() < sample.timeMs()),
+                        Stream.of(sample))
+                .toList();
+    }
+}

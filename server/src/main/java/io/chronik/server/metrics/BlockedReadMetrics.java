@@ -1,0 +1,34 @@
+package io.chronik.server.metrics;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/// How long `read_committed` consumers of the partitions that this node leads have been blocked by open
+/// transactions.
+final class BlockedReadMetrics {
+    private static final int MAX_TOPICS = 20_000;
+
+    private BlockedReadMetrics() {}
+
+    static void collect(Families families, MetricsSource.State state) {
+        Map<String, Long> ages = new TreeMap<>();
+        int late = 0;
+        for (MetricsSource.Partition partition : state.partitions()) {
+            if (!partition.leaderHere()) continue;
+            ages.merge(partition.topic(), partition.undecided().ageMs(), Math::max);
+            if (partition.undecided().late()) late++;
+        }
+        ages.entrySet().stream()
+                .limit(MAX_TOPICS)
+                .forEach(topic -> families.gauge(
+                        "chronik_last_stable_offset_age_seconds",
+                        "Longest time that one open transaction has held back the last stable offset of a partition.",
+                        topic.getValue() / 1e3,
+                        "topic",
+                        topic.getKey()));
+        families.gauge(
+                "kafka_server_replicamanager_partitionswithlatetransactionscount",
+                "Partitions led by this node with a transaction that is open longer than transaction.max.timeout.ms.",
+                late);
+    }
+}

@@ -1,0 +1,67 @@
+package io.chronik.server.wiring;
+
+import io.chronik.server.api.Apis;
+import io.chronik.server.config.Listener;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.net.MaxConnectionsPerIp;
+import io.chronik.server.net.NetworkSettings;
+import io.chronik.server.net.RequestHandler;
+import io.chronik.server.net.listener.SocketServer;
+import io.chronik.server.net.transport.BindFailure;
+import io.chronik.server.quota.ConnectionOverrides;
+import io.chronik.server.security.NodeSecurity;
+import io.chronik.server.tls.NodeTls;
+import java.net.InetSocketAddress;
+import java.util.function.UnaryOperator;
+
+/// Opens the listeners for Kafka clients, with TLS, authentication, quotas and authorization in front of every
+/// request.
+record ClientListeners(InstalledNode installed) {
+    /// How long a stop waits for responses that are in progress.
+    private static final long DRAIN_MS = 500;
+
+    SocketServer open(UnaryOperator<RequestHandler> aroundRequests) throws BindFailure {
+        NodeResources resources = installed.joined().resources();
+        MetadataService metadata = installed.cluster().metadata();
+        NodeSecurity security = installed.cluster().security();
+        NodeTls tls = resources.node().tls();
+        tls.ofCluster().apply(metadata::image);
+
+        Apis apis = installed.apis().forClients(security);
+        RequestHandler requests = aroundRequests.apply(apis);
+        SocketServer server = new SocketServer(
+                resources.loops(),
+                settings(resources.config()),
+                resources.metrics().network());
+        resources.lifecycle().onStop((AutoCloseable) () -> server.close(DRAIN_MS));
+        for (Listener listener : resources.config().listeners().clients()) {
+            InetSocketAddress address =
+                    ListenerAddresses.toBind(listener.bind(), resources.node().port(listener));
+            server.listen(listener.name(), address, security.forListener(listener), requests);
+        }
+
+        resources
+                .peers()
+                .impersonation()
+                .serve(security.impersonationQuotas(), apis, installed.apis().forNodes());
+        tls.follow(metadata, resources.lanes().workers(), () -> {
+            server.closePlaintextConnections();
+            resources.peers().encrypt();
+        });
+        return server;
+    }
+
+    private static NetworkSettings settings(NodeConfig config) {
+        NodeConfig.Network network = config.network();
+        NetworkSettings defaults = NetworkSettings.defaults();
+        long idleMs = network.idleMs() < 0 ? Long.MAX_VALUE : network.idleMs();
+        NetworkSettings settings = defaults.withMaxRequestBytes(network.maxRequestBytes())
+                .withConnections(
+                        network.maxConnections(),
+                        new MaxConnectionsPerIp(
+                                network.maxConnectionsPerIp(), ConnectionOverrides.of(config.settings())))
+                .withTimes(idleMs, defaults.frameMs());
+        return network.maxQueuedBytes() > 0 ? settings.withRequestMemory(network.maxQueuedBytes()) : settings;
+    }
+}

@@ -1,0 +1,65 @@
+package io.chronik.server.wiring;
+
+import io.chronik.server.config.Listener;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.feature.Features;
+import io.chronik.server.feature.HealthChecks;
+import io.chronik.server.feature.Lifecycle;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.lane.Lanes;
+import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.startup.Readiness;
+import io.chronik.server.startup.StartChecks;
+import io.chronik.server.tls.NodeTls;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The first phase: checks that the node can start, configures the features, reads the TLS keys and opens the HTTP
+/// port. It writes nothing to disk, so a start that cannot succeed changes nothing.
+///
+/// @param features those that are enabled
+/// @param ports the port of each client listener, by name; port 0 has been replaced by a free one
+public record ConfiguredNode(
+        NodeContext context,
+        Features features,
+        Map<String, Integer> ports,
+        NodeTls tls,
+        NodeHttp http,
+        NodeMetricsSource metricsSource,
+        Readiness readiness,
+        FatalFailure fatal) {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfiguredNode.class);
+
+    public static ConfiguredNode configure(
+            NodeConfig config,
+            Features available,
+            Lifecycle lifecycle,
+            Readiness readiness,
+            Consumer<Throwable> onFatal)
+            throws Exception {
+        Features features = available.enabledBy(config.settings());
+        Map<String, Integer> ports = StartChecks.freePorts(config);
+        StartChecks.dataDirectory(config);
+        config.notices().forEach(notice -> LOG.atWarn().log(notice));
+
+        FatalFailure fatal = new FatalFailure(onFatal);
+        NodeMetricsSource metricsSource = new NodeMetricsSource(config);
+        NodeMetrics metrics = new NodeMetrics(metricsSource);
+        // HTTP opens before anything slow and closes last, so that probes can see what the node is waiting for.
+        NodeHttp http = lifecycle.onStop(new NodeHttp(config, readiness));
+        Lanes lanes = lifecycle.onStop(
+                new Lanes((lane, failure) -> fatal.fail("an event on lane " + lane + " failed", failure)));
+        NodeContext context = new NodeContext(config, lanes, http.router(), metrics, new HealthChecks(), lifecycle);
+
+        features.configure(context);
+        NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());
+        http.open(new NodeRoutes(metricsSource, metrics, readiness, fatal::hasFailed), tls.http(), metrics.network());
+        return new ConfiguredNode(context, features, ports, tls, http, metricsSource, readiness, fatal);
+    }
+
+    int port(Listener clientListener) {
+        return ports.getOrDefault(clientListener.name(), clientListener.bind().port());
+    }
+}

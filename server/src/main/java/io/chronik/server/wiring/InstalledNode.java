@@ -1,0 +1,69 @@
+package io.chronik.server.wiring;
+
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.core.CoreAuthorization;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.ApiRegistry;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.history.Sampler;
+import io.chronik.server.history.StatsHistory;
+import io.chronik.server.impersonation.InternalClient;
+import io.chronik.server.security.NodeSecurity;
+
+/// The phase in which security takes effect and the features are installed. It must precede the node's registration:
+/// the ACLs are then known before any client or HTTP request can see the cluster, and coordinators hear of every
+/// election. At its end the internal listener serves all requests of other nodes.
+public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis apis) {
+
+    public static InstalledNode install(JoinedNode joined) throws Exception {
+        NodeResources resources = joined.resources();
+        ConfiguredNode node = resources.node();
+
+        AuthorizationTable table = new AuthorizationTable();
+        CoreAuthorization.all().forEach(table::add);
+        NodeSecurity security =
+                node.features().securityProvider().enforce(node.context(), joined.metadata(), node.tls(), table);
+        node.context().router().authorizeMonitoringWith(security.monitoringAuthorizer());
+
+        ClusterContext cluster = context(joined, security, new ApiRegistry(table));
+        StatsHistory stats = new StatsHistory(resources.metrics(), resources.store(), cluster.replicas());
+        cluster.sampler().add(stats);
+        node.features().install(cluster);
+        ApiRegistry.Handlers handlers = cluster.apis().freeze();
+
+        node.metricsSource().bind(joined);
+        resources.lifecycle().onStop((AutoCloseable) node.metricsSource()::unbind);
+        resources.peers().serve(new InternalListenerApis(joined, handlers.forNodes()).build());
+        return new InstalledNode(
+                joined, cluster, new NodeApis(joined, cluster.coordinators(), stats, handlers.forClients()));
+    }
+
+    private static ClusterContext context(JoinedNode joined, NodeSecurity security, ApiRegistry apis) {
+        NodeResources resources = joined.resources();
+        NodeConfig config = resources.config();
+        Coordinators coordinators = Coordinators.onReplicas(
+                config.nodeId(),
+                joined.metadata(),
+                joined.replicas().registry(),
+                joined.replicas().settings(),
+                resources.lanes().lane("coordinators"),
+                resources.lanes().workers());
+        InternalClient client = new InternalClient(
+                NodePeers.local(
+                        config.listeners().internal().bind(), resources.peers().port()),
+                resources.node().tls().nodes());
+        return new ClusterContext(
+                resources.node().context(),
+                apis,
+                resources.lifecycle().onStop(coordinators),
+                joined.metadata(),
+                joined.replicas().registry(),
+                resources.peers().network(),
+                joined.addresses(),
+                client,
+                security,
+                resources.memory(),
+                resources.lifecycle().onStop(new Sampler()));
+    }
+}

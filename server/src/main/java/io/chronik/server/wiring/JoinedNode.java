@@ -1,0 +1,64 @@
+package io.chronik.server.wiring;
+
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.controller.PeerProbe;
+import io.chronik.server.memory.HeapReport;
+import io.chronik.server.memory.NodeMemory;
+import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.peer.PeerAddresses;
+import io.chronik.server.quorum.address.NodeAddress;
+import io.chronik.server.quorum.directory.MetadataDirectoryPermissions;
+import io.chronik.server.replica.UncleanElections;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The phase after the node has joined the metadata quorum: builds its session with the controller, its replica
+/// registry and its view of the metadata. The node is not registered yet, and no replica is open.
+public record JoinedNode(
+        NodeResources resources,
+        MetadataQuorum quorum,
+        ListenerAddresses addresses,
+        NodeMembership membership,
+        NodeReplicas replicas,
+        MetadataService metadata) {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinedNode.class);
+
+    public static JoinedNode assemble(NodeResources resources, MetadataQuorum quorum) {
+        ListenerAddresses addresses = connectPeers(resources, quorum);
+        NodeMembership membership = new NodeMembership(resources, quorum);
+        NodeReplicas replicas = NodeReplicas.open(resources, membership.member());
+        MetadataService metadata = membership.member().metadata(replicas.registry());
+        JoinedNode joined = new JoinedNode(resources, quorum, addresses, membership, replicas, metadata);
+        joined.addListeners();
+        return joined;
+    }
+
+    private static ListenerAddresses connectPeers(NodeResources resources, MetadataQuorum quorum) {
+        NodeConfig config = resources.config();
+        NodePeers peers = resources.peers();
+        quorum.controller().probeNodesWith(new PeerProbe(peers.network()));
+        ListenerAddresses addresses = new ListenerAddresses(
+                config.nodeId(), quorum.controller(), quorum.addresses(), config.listeners(), peers.port());
+        PeerAddresses stored = addresses.or(quorum.log()::voterAddress);
+        peers.join(
+                quorum.identity().clusterId(),
+                node -> stored.internalAddress(node)
+                        .flatMap(address -> quorum.addresses().route(new NodeAddress(node, address))));
+        return addresses;
+    }
+
+    private void addListeners() {
+        NodeMemory memory = resources.memory();
+        NodeMetrics metrics = resources.metrics();
+        replicas.registry().addLeadershipListener(metrics.leadership());
+        metadata.addListener(memory);
+        metadata.addListener(
+                new HeapReport(memory.limits(), metadata, resources.lanes().lane("heap report")));
+        metadata.addListener(replicas.throttles());
+        metadata.addListener(new IgnoredSettingsLog(LOG::warn));
+        metadata.addListener(
+                new MetadataDirectoryPermissions(resources.directory().log()));
+        metadata.addListener(new UncleanElections(resources.config().nodeId(), metrics.replication()));
+    }
+}

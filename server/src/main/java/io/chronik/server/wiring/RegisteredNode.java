@@ -1,0 +1,50 @@
+package io.chronik.server.wiring;
+
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.http.auth.AnonymousAccess;
+import io.chronik.server.net.RequestHandler;
+import io.chronik.server.startup.Readiness;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// The last two phases: the node registers with the controller and opens its replicas, and then it serves clients.
+public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
+
+    /// Blocks until the replicas are open and the controller has unfenced the node.
+    public static RegisteredNode register(InstalledNode installed) {
+        JoinedNode joined = installed.joined();
+        NodeResources resources = joined.resources();
+        ReadinessCheck check = new ReadinessCheck(
+                resources.config().nodeId(),
+                joined.metadata(),
+                joined.replicas().registry(),
+                joined.quorum()::missingController,
+                joined.membership());
+        Readiness readiness = resources.node().readiness();
+        readiness.dependsOn(() -> check.obstacle().or(() -> Optional.of("opening the listeners of clients")));
+        readiness.remind(resources.lanes().lane("start"));
+        joined.membership().member().register(joined.replicas().registry()).join();
+        joined.replicas().scheduleMaintenance(resources);
+        return new RegisteredNode(installed, check);
+    }
+
+    /// Opens the client listeners, starts the features, and reports the node as ready.
+    public ServingContext serve(UnaryOperator<RequestHandler> aroundRequests) throws Exception {
+        ConfiguredNode node = installed.joined().resources().node();
+        NodeMembership membership = installed.joined().membership();
+        membership.admitThrough(new ClientListeners(installed).open(aroundRequests));
+        node.context()
+                .router()
+                .authenticateWith(
+                        installed.cluster().security().httpUsers(),
+                        AnonymousAccess.of(node.context().config()));
+        installed.cluster().sampler().start();
+        // Closed before the listeners and replicas: other nodes take over leadership while this one still serves.
+        node.context().lifecycle().onStop(membership);
+
+        ServingContext serving = new ServingContext(installed.cluster(), node.readiness()::obstacle);
+        node.features().start(serving);
+        node.readiness().dependsOn(check::obstacle);
+        return serving;
+    }
+}

@@ -1,0 +1,3 @@
+io.chronik.groups.GroupsFeature
+io.chronik.security.SecurityFeature
+io.chronik.transactions.TransactionsFeature

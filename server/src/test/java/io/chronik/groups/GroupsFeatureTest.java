@@ -1,0 +1,24 @@
+package io.chronik.groups;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.config.ConfigProblem;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class GroupsFeatureTest {
+    @Test
+    void aSettingThatTheCoordinatorRejectsFailsWhenTheConfigurationIsLoaded() {
+        NodeConfigLoader loader = new NodeConfigLoader(new KafkaConfigCatalog(), new GroupsFeature()::checkSettings);
+
+        assertThatThrownBy(() -> loader.load(
+                        null, Map.of(), List.of("group.consumer.assignors=com.example.Mine"), StartFlags.NONE))
+                .isInstanceOf(ConfigProblem.class)
+                .hasMessageContaining("the group coordinator rejects a setting")
+                .hasMessageContaining("group.consumer.assignors");
+    }
+}
