@@ -132,9 +132,9 @@ class DistributionTest {
                         .arguments("--node-id", "2", "--join", first.internalAddress())
                         .start()) {
             await().atMost(LIMIT)
-                    .until(() -> second.tail().contains("a sentinel watches")
-                            || second.tail().contains("may not end"));
-            assumeFalse(second.tail().contains("may not end"), "sentinels are forbidden here");
+                    .until(() -> second.tail().contains("is monitoring this node")
+                            || second.tail().contains("lacks the permission to close"));
+            assumeFalse(second.tail().contains("lacks the permission to close"), "sentinels are forbidden here");
 
             long sentinel = ProcessHandle.of(second.pid())
                     .orElseThrow()

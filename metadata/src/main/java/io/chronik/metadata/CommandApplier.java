@@ -40,8 +40,8 @@ final class CommandApplier {
     }
 
     private static ClusterImage createTopic(ClusterImage image, Command.CreateTopic create) {
-        Invariant.check(image.topic(create.name()).isEmpty(), "a new topic's name is free");
-        Invariant.check(image.topic(create.id()).isEmpty(), "a new topic's id is free");
+        Invariant.check(image.topic(create.name()).isEmpty(), "a new topic's name must be unused");
+        Invariant.check(image.topic(create.id()).isEmpty(), "a new topic's id must be unused");
         ClusterImage created = image.with(
                 new TopicImage(create.name(), create.id(), create.partitions()),
                 image.replicas().with(create.id(), create.partitions()));
@@ -54,7 +54,7 @@ final class CommandApplier {
         TopicImage topic = topic(image, add.topicId());
         Invariant.check(
                 topic.partitions().size() == add.firstPartition(),
-                "partitions are added behind the last: %d, not %d",
+                "new partitions must follow the last one: %d, not %d",
                 topic.partitions().size(),
                 add.firstPartition());
         return image.with(
@@ -70,7 +70,7 @@ final class CommandApplier {
     private static ClusterImage allocateProducerIds(ClusterImage image, Command.AllocateProducerIds ids) {
         Invariant.check(
                 ids.nextProducerId() > image.nextProducerId(),
-                "producer ids only go up: %d after %d",
+                "producer ids must increase: %d after %d",
                 ids.nextProducerId(),
                 image.nextProducerId());
         return image.withNextProducerId(ids.nextProducerId());
@@ -80,7 +80,7 @@ final class CommandApplier {
         image.node(node.id())
                 .ifPresent(before -> Invariant.check(
                         node.epoch() > before.epoch(),
-                        "a registration has a larger epoch: %d after %d",
+                        "a new registration must have a larger epoch: %d after %d",
                         node.epoch(),
                         before.epoch()));
         return image.with(node);
@@ -125,7 +125,7 @@ final class CommandApplier {
         PartitionImage before = partition(topic, update.partition());
         Invariant.check(
                 before.leaderEpoch() == update.leaderEpoch(),
-                "the ISR is the present leader's to change: epoch %d, not %d",
+                "only the current leader may change the ISR: epoch %d, not %d",
                 before.leaderEpoch(),
                 update.leaderEpoch());
         checkEpochs(before, update.leaderEpoch(), update.partitionEpoch());
@@ -135,26 +135,26 @@ final class CommandApplier {
     private static void checkEpochs(PartitionImage before, int leaderEpoch, int partitionEpoch) {
         Invariant.check(
                 leaderEpoch >= before.leaderEpoch(),
-                "leader epochs never go back: %d after %d",
+                "leader epochs must not decrease: %d after %d",
                 leaderEpoch,
                 before.leaderEpoch());
         Invariant.check(
                 partitionEpoch > before.partitionEpoch(),
-                "partition epochs go up with each change: %d after %d",
+                "partition epochs must increase with each change: %d after %d",
                 partitionEpoch,
                 before.partitionEpoch());
     }
 
     private static TopicImage topic(ClusterImage image, Uuid id) {
         TopicImage topic = image.topicsById().get(id);
-        Invariant.check(topic != null, "a command names a topic that exists");
+        Invariant.check(topic != null, "a command must refer to an existing topic");
         return Objects.requireNonNull(topic);
     }
 
     private static PartitionImage partition(TopicImage topic, int partition) {
         Invariant.check(
                 partition >= 0 && partition < topic.partitions().size(),
-                "a command names a partition that exists: %d of %d",
+                "a command must refer to an existing partition: %d of %d",
                 partition,
                 topic.partitions().size());
         return topic.partitions().get(partition);
@@ -162,13 +162,13 @@ final class CommandApplier {
 
     private static NodeImage node(ClusterImage image, int id) {
         NodeImage node = image.nodes().get(id);
-        Invariant.check(node != null, "a command names a node that is registered");
+        Invariant.check(node != null, "a command must refer to a registered node");
         return Objects.requireNonNull(node);
     }
 
     private static NodeImage node(ClusterImage image, int id, long epoch) {
         NodeImage node = image.nodes().get(id);
-        Invariant.check(node != null && node.epoch() == epoch, "a command names a node's present registration");
+        Invariant.check(node != null && node.epoch() == epoch, "a command must refer to a node's current registration");
         return Objects.requireNonNull(node);
     }
 }

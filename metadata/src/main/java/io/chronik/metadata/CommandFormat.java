@@ -19,7 +19,7 @@ final class CommandFormat {
         if (command instanceof SecurityCommand) return MetadataVersions.SECURITY;
         return switch (version(command)) {
             case 1, 2 -> MetadataVersions.FIRST;
-            default -> throw new IllegalStateException("no level: " + command);
+            default -> throw new IllegalStateException("no metadata version for " + command);
         };
     }
 
@@ -163,7 +163,7 @@ final class CommandFormat {
 
     private static short level(FieldReader in) {
         int level = in.int32("level");
-        if (level != (short) level) throw new MalformedCommand("not a level of a feature: " + level);
+        if (level != (short) level) throw new MalformedCommand("invalid feature level: " + level);
         return (short) level;
     }
 
@@ -177,7 +177,7 @@ final class CommandFormat {
         for (ConfigResource.Type known : ConfigResource.Type.values()) {
             if (known.name().equals(type)) return new ConfigResource(known, in.string("resourceName"));
         }
-        throw new MalformedCommand("unknown type of resource " + type);
+        throw new MalformedCommand("unknown resource type " + type);
     }
 
     private static Command.SetPartitionLeader.TopicElections topicElections(FieldReader in, long version) {

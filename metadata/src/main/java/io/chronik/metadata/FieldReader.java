@@ -24,9 +24,9 @@ final class FieldReader {
 
     /// Reads exactly one object.
     static FieldReader of(JsonParser json) throws IOException {
-        if (json.nextToken() != JsonToken.START_OBJECT) throw new MalformedCommand("a command is a JSON object");
+        if (json.nextToken() != JsonToken.START_OBJECT) throw new MalformedCommand("a command must be a JSON object");
         FieldReader read = new FieldReader(object(json));
-        if (json.nextToken() != null) throw new MalformedCommand("something follows the command");
+        if (json.nextToken() != null) throw new MalformedCommand("trailing data after the command");
         return read;
     }
 
@@ -137,7 +137,7 @@ final class FieldReader {
         while (json.nextToken() == JsonToken.FIELD_NAME) {
             String name = json.currentName();
             if (fields.put(name, value(json, json.nextToken())) != null) {
-                throw new MalformedCommand("field " + name + " is there twice");
+                throw new MalformedCommand("field " + name + " appears twice");
             }
         }
         return fields;

@@ -36,7 +36,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
 
         @Override
         public String toString() {
-            return oldest == newest ? "level " + oldest : "levels " + oldest + " to " + newest;
+            return oldest == newest ? "version " + oldest : "versions " + oldest + " to " + newest;
         }
     }
 
@@ -49,9 +49,9 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         short inForce = finalized(image);
         int needed = requiredVersion.applyAsInt(command);
         if (needed <= inForce) return;
-        throw new UnsupportedVersionException(command.getClass().getSimpleName() + " needs level " + needed + " of "
-                + FEATURE + "; the cluster is at level " + inForce
-                + ". When all nodes run this release, raise it: kafka-features"
-                + " --bootstrap-server HOST:PORT upgrade --feature " + FEATURE + "=" + needed);
+        throw new UnsupportedVersionException(command.getClass().getSimpleName() + " needs metadata version " + needed + " ("
+                + FEATURE + "); the cluster is at version " + inForce
+                + ". When all nodes run this release, upgrade the metadata version: kafka-features"
+ + " --bootstrap-server HOST:PORT upgrade --feature " + FEATURE + "=" + needed);
     }
 }

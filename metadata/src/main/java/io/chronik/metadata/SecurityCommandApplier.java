@@ -14,7 +14,7 @@ final class SecurityCommandApplier {
                 image.withCredentials(
                         set.user(), image.credentialsOf(set.user()).plus(set.mechanism(), set.keys()));
             case SecurityCommand.RemoveCredential(String user, ScramMechanism mechanism) -> {
-                Invariant.check(image.credential(user, mechanism).isPresent(), "a credential that is removed is there");
+                Invariant.check(image.credential(user, mechanism).isPresent(), "a removed credential must exist");
                 yield image.withCredentials(user, image.credentialsOf(user).minus(mechanism));
             }
             case SecurityCommand.AddAcls add -> image.withAcls(image.acls().plusAll(add.acls()));
@@ -23,7 +23,7 @@ final class SecurityCommandApplier {
             case SecurityCommand.SetToken set ->
                 image.withTokens(image.tokens().plus(set.token().id(), set.token()));
             case SecurityCommand.RemoveToken(String id) -> {
-                Invariant.check(image.tokens().containsKey(id), "a token that is removed is there");
+                Invariant.check(image.tokens().containsKey(id), "a removed token must exist");
                 yield image.withTokens(image.tokens().minus(id));
             }
             case SecurityCommand.SetQuotas set ->

@@ -109,7 +109,7 @@ final class SecurityFormat {
                     named(in, "permission", AclPermissionType::valueOf));
             return new AclBinding(pattern, entry);
         } catch (IllegalArgumentException e) {
-            throw new MalformedCommand("not a rule: " + e.getMessage(), e);
+            throw new MalformedCommand("invalid ACL: " + e.getMessage(), e);
         }
     }
 

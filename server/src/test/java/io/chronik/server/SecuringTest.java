@@ -281,7 +281,7 @@ class SecuringTest {
         start(configs(1));
         try (Admin admin = Admin.create(plain())) {
             assertThatThrownBy(() -> set(admin, ALL_NODES, "chronik.security", "required"))
-                    .hasMessageContaining("nodes [1] have no certificate and would be shut out");
+                    .hasMessageContaining("nodes [1] have no certificate and would be locked out");
             assertThatThrownBy(() -> set(admin, node(1), "chronik.security", "optional"))
                     .hasMessageContaining("the same for all nodes");
             assertThat(requestOf(admin, 1)).isNull();

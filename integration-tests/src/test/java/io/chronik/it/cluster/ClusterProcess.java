@@ -326,7 +326,7 @@ public final class ClusterProcess implements Node, AutoCloseable {
                 .body()
                 .lines()
                 .anyMatch(line -> line.startsWith("chronik_sentinel_watching 1"));
-        return watched || node(id).logLines().stream().anyMatch(line -> line.contains("the sentinel may not end"));
+        return watched || node(id).logLines().stream().anyMatch(line -> line.contains("lacks the permission to close"));
     }
 
     public List<Integer> active() {

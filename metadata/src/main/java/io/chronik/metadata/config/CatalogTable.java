@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 ///     name | type | default ("null" for none) | rule | update mode | honoured, ignored or refused | text
 final class CatalogTable {
-    private static final String KNOWN_ONLY = "Known to Kafka; Chronik stores and shows it, and otherwise ignores it";
+    private static final String KNOWN_ONLY = "A Kafka config that Chronik stores and describes, but otherwise ignores";
 
     private CatalogTable() {}
 
@@ -38,7 +38,7 @@ final class CatalogTable {
 
     private static CatalogEntry entry(String line) {
         String[] cells = line.split("\t", -1);
-        if (cells.length != 7) throw new IllegalStateException("not a row of seven cells: " + line);
+        if (cells.length != 7) throw new IllegalStateException("a row must have seven cells: " + line);
         ConfigDef.Type type = ConfigDef.Type.valueOf(cells[1]);
         UpdateMode mode = updateMode(cells[4]);
         Treatment treatment = treatment(cells[5], cells[6]);

@@ -118,7 +118,7 @@ sealed interface ValueRule {
         public Optional<String> problem(String value) {
             for (String one : value.split(";", -1)) {
                 if (!one.isBlank() && !PRINCIPAL.matcher(one.strip()).matches())
-                    return Optional.of("must be principals such as User:admin, with semicolons between them");
+                    return Optional.of("must be principals such as User:admin, separated by semicolons");
             }
             return Optional.empty();
         }

@@ -80,7 +80,7 @@ class MetadataVersionsTest {
         // Then
         assertThatThrownBy(() -> NEXT.check(NEW_COMMAND, before))
                 .isInstanceOf(UnsupportedVersionException.class)
-                .hasMessageContaining("DrainNode needs level 2")
+                .hasMessageContaining("DrainNode needs metadata version 2")
                 .hasMessageContaining(
                         "kafka-features --bootstrap-server HOST:PORT upgrade --feature chronik.metadata.version=2");
         assertThatCode(() -> NEXT.check(new Command.Noop(), before)).doesNotThrowAnyException();

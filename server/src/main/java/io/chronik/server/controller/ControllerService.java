@@ -319,7 +319,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         CompletableFuture<R> reply = new CompletableFuture<>();
         if (pending.incrementAndGet() > MAX_PENDING) {
             pending.decrementAndGet();
-            reply.completeExceptionally(new TimeoutException("too many changes of metadata are under way"));
+            reply.completeExceptionally(new TimeoutException("too many metadata changes are in progress; retry later"));
             return reply;
         }
         var _ = reply.whenComplete((value, failure) -> pending.decrementAndGet());
@@ -371,8 +371,8 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// request says must not end one controller after the other.
     private static ApiException told(Throwable failure) {
         if (failure instanceof ApiException refused) return refused;
-        LOG.atError().setCause(failure).log("a decision about metadata failed");
-        return new UnknownServerException("the controller failed to decide", failure);
+        LOG.atError().setCause(failure).log("the controller failed to process a metadata change");
+        return new UnknownServerException("the controller failed to process the request", failure);
     }
 
     private static NotControllerException notController() {

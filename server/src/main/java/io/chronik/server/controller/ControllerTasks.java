@@ -140,7 +140,7 @@ final class ControllerTasks {
                 .thenCompose(answer -> {
                     Optional<AddRaftVoterRequestData> next = next((DescribeQuorumResponseData) answer);
                     if (next.isEmpty()) return CompletableFuture.<@Nullable ApiMessage>completedFuture(null);
-                    LOG.atInfo().addKeyValue("node", next.get().voterId()).log("a node becomes a voter");
+                    LOG.atInfo().addKeyValue("node", next.get().voterId()).log("adding a node to the voters of the metadata quorum");
                     return raft.handle(voters.listener(), ApiKeys.ADD_RAFT_VOTER.latestVersion(), next.get());
                 })
                 .toCompletableFuture();

@@ -121,7 +121,7 @@ public final class DirectControllerChannel implements ControllerChannel {
             int mine = ++turn;
             long restMs = deadlineMs - lane.nowMs();
             if (restMs <= 0) {
-                answer.completeExceptionally(new TimeoutException("no answer of the controller in time"));
+                answer.completeExceptionally(new TimeoutException("timed out waiting for a response from the controller"));
                 return;
             }
             Leader leader = log.leader();
@@ -146,7 +146,7 @@ public final class DirectControllerChannel implements ControllerChannel {
             lane.after(WATCH_MS, () -> {
                 if (mine != turn || answer.isDone()) return;
                 boolean another = log.leader().known() && !log.leader().equals(asked);
-                if (another) again(new DisconnectException("the controller is another node now"));
+                if (another) again(new DisconnectException("the controller has changed"));
                 else watch(mine, asked);
             });
         }

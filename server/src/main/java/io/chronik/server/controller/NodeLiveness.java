@@ -128,7 +128,7 @@ public final class NodeLiveness {
             Session session = one.getValue();
             if (session.deadlineMs > nowMs) continue;
             expired.add(new Expired(
-                    one.getKey(), session.epoch, session.closed ? "its connection closed" : "it was silent"));
+                    one.getKey(), session.epoch, session.closed ? "its heartbeat connection closed" : "it sent no heartbeat within broker.session.timeout.ms"));
             session.deadlineMs = Long.MAX_VALUE / 2;
         }
         dueMs = nowMs;

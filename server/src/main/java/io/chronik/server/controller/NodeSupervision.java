@@ -114,8 +114,9 @@ final class NodeSupervision {
                 .addKeyValue("epoch", done.epoch())
                 .log(
                         done.lostData()
-                                ? "a node came back without the data it had; its replicas are filled anew"
-                                : "a node has registered");
+                                ? "node registered with an empty or stale data directory; its replicas leave the ISR and"
+ + " are rebuilt from their leaders"
+                                : "node registered; it stays fenced until it has caught up with the metadata");
     }
 
     /// This node's own session tells the same, in the same log.
@@ -147,14 +148,14 @@ final class NodeSupervision {
         aboutNode(node.id())
                 .addKeyValue("node", node.id())
                 .addKeyValue("epoch", node.epoch())
-                .log("a node is unfenced");
+                .log("node unfenced; it can lead partitions and rejoin ISRs");
         return Optional.of(newest -> membership(newest).unfence(node.id(), node.epoch()));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenActive(
             NodeImage node, BrokerHeartbeatRequestData beat) {
         if (beat.wantShutDown()) {
-            LOG.atInfo().addKeyValue("node", node.id()).log("a node wants to stop; others take over what it leads");
+            LOG.atInfo().addKeyValue("node", node.id()).log("node began a controlled shutdown; its partitions get new leaders and it leaves their ISRs");
             return Optional.of(newest -> membership(newest).beginShutdown(node.id(), node.epoch()));
         }
         return beat.wantFence() ? Optional.of(fence(node)) : Optional.empty();
@@ -226,7 +227,7 @@ final class NodeSupervision {
             LOG.atWarn()
                     .addKeyValue("node", expired.node())
                     .addKeyValue("epoch", expired.epoch())
-                    .log("a node is fenced: {}", expired.why());
+                    .log("node fenced: {}; its partitions get new leaders and it leaves their ISRs", expired.why());
         }
         shutdownIndexes.remove(expired.node());
         propose(newest ->

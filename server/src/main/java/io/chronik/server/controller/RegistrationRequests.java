@@ -15,10 +15,10 @@ final class RegistrationRequests {
 
     /// @throws InvalidRequestException when it is not such a request
     static NodeRegistration of(BrokerRegistrationRequestData request) {
-        if (request.brokerId() < 0) throw new InvalidRequestException("A node's id is not " + request.brokerId() + ".");
+        if (request.brokerId() < 0) throw new InvalidRequestException("Invalid node id " + request.brokerId() + ".");
         if (request.logDirs().size() != 1) {
             throw new InvalidRequestException(
-                    "A node has one data directory, not " + request.logDirs().size() + ".");
+                    "A node must have exactly one data directory, not " + request.logDirs().size() + ".");
         }
         List<NodeImage.Endpoint> endpoints =
                 request.listeners().stream().map(RegistrationRequests::endpoint).toList();

@@ -82,7 +82,7 @@ public final class Lanes implements AutoCloseable {
                     try {
                         task.run();
                     } catch (RuntimeException failure) {
-                        LOG.atError().setCause(failure).log("background work failed; it is tried again");
+                        LOG.atError().setCause(failure).log("background task failed; will retry");
                     }
                     every(pauseMs, task);
                 }));

@@ -37,11 +37,11 @@ public final class LogSetUp extends ContextAwareBase implements Configurator {
         if (format.isEmpty())
             chronik.atWarn()
                     .addKeyValue(Logging.FORMAT_VARIABLE, Printable.text(formatName))
-                    .log("unknown log format: text is used; write text or json");
+                    .log("unknown log format, using text; valid formats are text and json");
         if (Level.toLevel(levelName, null) == null)
             chronik.atWarn()
                     .addKeyValue(Logging.LEVEL_VARIABLE, Printable.text(levelName))
-                    .log("unknown log level: INFO is used; write TRACE, DEBUG, INFO, WARN or ERROR");
+                    .log("unknown log level, using INFO; valid levels are TRACE, DEBUG, INFO, WARN and ERROR");
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 

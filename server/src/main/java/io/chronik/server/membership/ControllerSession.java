@@ -220,7 +220,7 @@ public final class ControllerSession {
         if (mine != asked || stopped) return;
         waiting = false;
         if (answer == null) {
-            LOG.atDebug().setCause(failure).log("no answer of the controller");
+            LOG.atDebug().setCause(failure).log("no response from the controller");
             speakAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
             return;
         }
@@ -231,7 +231,7 @@ public final class ControllerSession {
                         registered.data().brokerEpoch(),
                         sentMs);
             case BrokerHeartbeatResponse heartbeat -> onHeartbeat(heartbeat.data(), sentMs);
-            default -> throw new IllegalStateException("not an answer to a session's request: " + answer.body());
+            default -> throw new IllegalStateException("not a registration or heartbeat response: " + answer.body());
         }
     }
 
@@ -248,18 +248,18 @@ public final class ControllerSession {
             }
             case INCONSISTENT_CLUSTER_ID -> {
                 stopped = true;
-                onFatal.accept(new InconsistentClusterIdException("the controller belongs to another cluster than "
+                onFatal.accept(new InconsistentClusterIdException("the controller is not in cluster "
                         + node.clusterId() + ", which this data directory belongs to"));
             }
             case UNSUPPORTED_VERSION -> {
                 stopped = true;
-                onFatal.accept(new UnsupportedVersionException("the metadata of this cluster is at another level of "
-                        + MetadataVersions.FEATURE + " than this release knows ("
+                onFatal.accept(new UnsupportedVersionException("this cluster's metadata version ("
+                        + MetadataVersions.FEATURE + ") is not supported by this release ("
                         + MetadataVersions.OF_THIS_RELEASE.supported()
-                        + "): start the release that the other nodes run"));
+                        + "); start the release that the other nodes run"));
             }
             default -> {
-                refused("the controller does not register this node yet", error);
+                refused("the controller rejected this node's registration; retrying", error);
                 speakAfter(REGISTER_RETRY_MS);
             }
         }
@@ -280,7 +280,7 @@ public final class ControllerSession {
                 else speakAfter(state == State.FENCED && replicasOpen ? FENCED_BEAT_MS : beatMs());
             }
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
-                refused("the controller has forgotten this node; it registers again", error);
+                refused("this node's registration is no longer valid; registering again", error);
                 state = State.REGISTERING;
                 epoch = NO_EPOCH;
                 if (leaving) mayShutDown.complete(null); // There is nothing to hand over.
@@ -288,7 +288,7 @@ public final class ControllerSession {
                 speak();
             }
             default -> {
-                refused("the controller refuses a heartbeat", error);
+                refused("the controller rejected a heartbeat", error);
                 speakAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
             }
         }
@@ -300,8 +300,9 @@ public final class ControllerSession {
     }
 
     private void onFencing(boolean fenced) {
-        if (!fenced) LOG.atInfo().addKeyValue("nodeEpoch", epoch).log("unfenced: this node may lead");
-        else if (!leaving) LOG.atWarn().addKeyValue("nodeEpoch", epoch).log("the controller has fenced this node");
+        if (!fenced) LOG.atInfo().addKeyValue("nodeEpoch", epoch).log("unfenced: this node can lead partitions");
+        else if (!leaving) LOG.atWarn().addKeyValue("nodeEpoch", epoch).log("the controller has fenced this node, so it leaves ISRs and leads no partitions; the"
+ + " controller's log has the reason");
         if (!fenced) firstServing.complete(null);
     }
 
@@ -329,7 +330,8 @@ public final class ControllerSession {
 
     private void sendClientsAwayIfIsolated() {
         if (stopped || !isolated()) return;
-        if (told) LOG.atWarn().log("no answer of the controller for most of a session: clients are sent away");
+        if (told) LOG.atWarn().log("no heartbeat response from the controller for most of broker.session.timeout.ms;"
+ + " closing client connections");
         tell(false);
     }
 

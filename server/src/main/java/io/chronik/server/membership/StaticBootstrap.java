@@ -111,7 +111,7 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
                 case PeerState.Discovering there
                 when there.node().id() == id -> {
                     if (initialVoters.firstKey().equals(id))
-                        missing.add("node " + id + " at " + address + " to found the cluster");
+                        missing.add("node " + id + " at " + address + " to bootstrap the cluster");
                 }
                 case PeerState.Discovering there ->
                     missing.add("node " + id + " at " + address + ", where node "

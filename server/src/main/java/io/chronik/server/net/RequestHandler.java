@@ -20,6 +20,6 @@ public interface RequestHandler {
 
     /// Why [#serves] said no the last time, for the log.
     default String rejectionReason() {
-        return "request of an unsupported kind or version";
+        return "unsupported API or version";
     }
 }

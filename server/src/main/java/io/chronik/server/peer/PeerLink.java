@@ -112,13 +112,13 @@ final class PeerLink implements PeerConnection {
             closeAbandoned();
             if (retired != null) retired.end(Reason.CLOSED_HERE);
             if (session != null) session.end(Reason.CLOSED_HERE);
-            failWaiting("this node closes its connections");
+            failWaiting("this node is shutting down");
         });
     }
 
     private void add(PeerRequest request, int timeoutMs) {
         if (closed || waiting.size() >= MAX_WAITING) {
-            request.fail(new DisconnectException(closed ? "closed" : "too many requests wait for this node"));
+            request.fail(new DisconnectException(closed ? "closed" : "too many requests are queued for this node"));
             return;
         }
         request.startTimer(timeouts.ofRequests().after(timeoutMs, () -> onTimeout(request, timeoutMs)));
@@ -127,7 +127,7 @@ final class PeerLink implements PeerConnection {
     }
 
     private void onTimeout(PeerRequest request, int timeoutMs) {
-        TimeoutException late = new TimeoutException("no answer within " + timeoutMs + " ms");
+        TimeoutException late = new TimeoutException("no response within " + timeoutMs + " ms");
         if (waiting.remove(request)) request.fail(late);
         else if (session != null && session.inFlight.remove(request)) {
             request.fail(late);
@@ -165,7 +165,7 @@ final class PeerLink implements PeerConnection {
         retryAtMs = dialer.nowMs() + backoffMs;
         // First, so that who learns that a request has failed knows why.
         for (Consumer<Reason> told : listeners) told.accept(reason);
-        for (PeerRequest lost : ended.inFlight) lost.fail(new DisconnectException("connection ended: " + reason));
+        for (PeerRequest lost : ended.inFlight) lost.fail(new DisconnectException("connection closed: " + reason));
         if (ended.versions == null) failWaiting("no connection: " + reason);
         advance();
     }
@@ -234,7 +234,7 @@ final class PeerLink implements PeerConnection {
         private void send(PeerVersions known, PeerRequest request) {
             OptionalInt version = known.versionFor(request.builder);
             if (version.isEmpty()) {
-                request.fail(new UnsupportedVersionException("the node does not take " + request.builder.apiKey()));
+                request.fail(new UnsupportedVersionException("the node does not support " + request.builder.apiKey()));
                 return;
             }
             try {
@@ -260,7 +260,7 @@ final class PeerLink implements PeerConnection {
             AbstractResponse body = request == null ? null : parsed(request.header, frame);
             if (request == null || body == null) {
                 release.run();
-                if (request != null) request.fail(new DisconnectException("an answer that can not be read"));
+                if (request != null) request.fail(new DisconnectException("malformed response"));
                 end(Reason.CLOSED_HERE);
                 return;
             }
@@ -300,7 +300,7 @@ final class PeerLink implements PeerConnection {
                                     "address",
                                     address.get().map(HostPort::toString).orElse(""))
                             .addKeyValue("error", error)
-                            .log("the node at this address is not the one meant");
+                            .log("the node at this address has a different node id or cluster id than expected");
                     end(Reason.UNREACHABLE);
                 }
             }
@@ -311,7 +311,7 @@ final class PeerLink implements PeerConnection {
             try {
                 return AbstractResponse.parseResponse(frame, header);
             } catch (RuntimeException e) {
-                LOG.atError().setCause(e).addKeyValue("api", header.apiKey()).log("an answer can not be read");
+                LOG.atError().setCause(e).addKeyValue("api", header.apiKey()).log("malformed response from another node");
                 return null;
             }
         }

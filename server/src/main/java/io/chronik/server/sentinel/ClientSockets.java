@@ -96,7 +96,7 @@ final class ClientSockets {
     private List<Found> find() throws IOException {
         SocketTable table = SocketTable.of(pid, ports);
         String[] descriptors = new File("/proc/" + pid + "/fd").list();
-        if (descriptors == null) throw new IOException("/proc/" + pid + "/fd can not be read");
+        if (descriptors == null) throw new IOException("/proc/" + pid + "/fd cannot be read");
         List<Found> found = new ArrayList<>();
         for (String descriptor : descriptors) {
             long inode = inode(Long.toString(pid), descriptor);

@@ -63,7 +63,7 @@ public final class SentinelProcess implements AutoCloseable {
             if (thread == null) return;
         }
         if (!settled.await(boundMs, TimeUnit.MILLISECONDS))
-            LOG.atWarn().addKeyValue("waitedMs", boundMs).log("the sentinel is late; this node goes on meanwhile");
+            LOG.atWarn().addKeyValue("waitedMs", boundMs).log("the sentinel (watchdog process) is slow to start; continuing without waiting");
     }
 
     private void run() {
@@ -85,17 +85,17 @@ public final class SentinelProcess implements AutoCloseable {
                 if (pauseMs.isEmpty()) {
                     LOG.atWarn()
                             .addKeyValue("said", end.said)
-                            .log("the sentinel has ended too often; this node goes on without one");
+                            .log("the sentinel (watchdog process) exited too often; continuing without one");
                     return;
                 }
                 // A signal to all processes ends the sentinel before the node has heard of its own end.
                 if (closed.await(pauseMs.getAsLong(), TimeUnit.MILLISECONDS)) return;
-                LOG.atWarn().addKeyValue("said", end.said).log("the sentinel has ended; it is started again");
+                LOG.atWarn().addKeyValue("said", end.said).log("the sentinel (watchdog process) exited; restarting it");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | LinkageError e) {
-            LOG.atWarn().setCause(e).log("no sentinel; this node goes on without one");
+            LOG.atWarn().setCause(e).log("failed to start the sentinel (watchdog process); continuing without one");
         }
     }
 
@@ -140,7 +140,7 @@ public final class SentinelProcess implements AutoCloseable {
     private void onWatching(long pid) {
         meter.onWatched(true);
         settled.countDown();
-        LOG.atInfo().addKeyValue("pid", pid).addKeyValue("limitMs", limitMs).log("a sentinel watches this process");
+        LOG.atInfo().addKeyValue("pid", pid).addKeyValue("limitMs", limitMs).log("the sentinel (watchdog process) is monitoring this node");
     }
 
     private void onStoodStill(String[] told) {
@@ -150,13 +150,14 @@ public final class SentinelProcess implements AutoCloseable {
         LOG.atWarn()
                 .addKeyValue("silentMs", silentMs)
                 .addKeyValue("connections", connections)
-                .log("this process stood still; its sentinel has ended its clients' connections");
+                .log("this process stalled, and the sentinel (watchdog process) closed its client connections");
     }
 
     private static void onForbidden(String reason) {
         LOG.atWarn()
                 .addKeyValue("cause", reason)
-                .log("the sentinel may not end this process's connections; when it stands still, clients wait");
+                .log("the sentinel (watchdog process) lacks the permission to close this node's connections;"
+ + " if the node stalls, clients wait until they time out");
     }
 
     private synchronized boolean take(Process started) {

@@ -69,7 +69,7 @@ public final class TextFile {
         if (e instanceof NoSuchFileException) {
             return "there is no such file" + (file.startsWith("~") ? "; write the path without ~" : "");
         }
-        if (e instanceof AccessDeniedException) return "this user may not read it";
-        return e.getReason() == null ? "it can not be read" : e.getReason();
+        if (e instanceof AccessDeniedException) return "permission denied";
+        return e.getReason() == null ? "it cannot be read" : e.getReason();
     }
 }

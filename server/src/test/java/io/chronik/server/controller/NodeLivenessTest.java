@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /// Three nodes with the epochs 11, 12 and 13. A session is 2,000 ms, the grace after a closed connection 100 ms.
 class NodeLivenessTest {
+    private static final String MISSED_HEARTBEATS = "it sent no heartbeat within broker.session.timeout.ms";
+
     private long nowMs = 1_000_000;
     private final NodeLiveness liveness = new NodeLiveness(new NodeLiveness.Times(2_000, 100, 250), nowMs);
 
@@ -27,7 +29,7 @@ class NodeLivenessTest {
 
         // Then
         assertThat(before).isEmpty();
-        assertThat(after).containsExactly(new Expired(3, 13, "it was silent"));
+        assertThat(after).containsExactly(new Expired(3, 13, MISSED_HEARTBEATS));
     }
 
     @Test
@@ -56,7 +58,7 @@ class NodeLivenessTest {
 
         // Then
         assertThat(before).isEmpty();
-        assertThat(after).containsExactly(new Expired(3, 13, "its connection closed"));
+        assertThat(after).containsExactly(new Expired(3, 13, "its heartbeat connection closed"));
     }
 
     @Test
@@ -103,7 +105,7 @@ class NodeLivenessTest {
 
         // Then
         assertThat(caughtUp).isFalse();
-        assertThat(expired).containsExactly(new Expired(3, 23, "it was silent"));
+        assertThat(expired).containsExactly(new Expired(3, 23, MISSED_HEARTBEATS));
     }
 
     @Test
@@ -117,9 +119,9 @@ class NodeLivenessTest {
         List<Expired> third = runWithout(2, 3, 1);
 
         // Then
-        assertThat(first).containsExactly(new Expired(2, 12, "it was silent"));
+        assertThat(first).containsExactly(new Expired(2, 12, MISSED_HEARTBEATS));
         assertThat(second).isEmpty();
-        assertThat(third).containsExactly(new Expired(3, 13, "it was silent"));
+        assertThat(third).containsExactly(new Expired(3, 13, MISSED_HEARTBEATS));
     }
 
     @Test
@@ -132,7 +134,7 @@ class NodeLivenessTest {
         List<Expired> expired = runWithout(3, 100);
 
         // Then
-        assertThat(expired).containsExactly(new Expired(3, 13, "its connection closed"));
+        assertThat(expired).containsExactly(new Expired(3, 13, "its heartbeat connection closed"));
     }
 
     @Test

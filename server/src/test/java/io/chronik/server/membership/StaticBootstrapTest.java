@@ -62,7 +62,7 @@ class StaticBootstrapTest {
     @Test
     void whoIsNotTheFounderNeverFounds() {
         assertThat(next(2, looking(1), looking(3)))
-                .isEqualTo(new Action.Wait(List.of("node 1 at host-1:9093 to found the cluster")));
+                .isEqualTo(new Action.Wait(List.of("node 1 at host-1:9093 to bootstrap the cluster")));
         assertThat(next(3, SILENCE, SILENCE)).isInstanceOf(Action.Wait.class);
     }
 

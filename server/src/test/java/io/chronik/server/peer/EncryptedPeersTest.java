@@ -142,7 +142,7 @@ class EncryptedPeersTest {
 
     @Test
     void aNodeOfAnUnknownAuthorityIsRefused() throws Exception {
-        assertRefused(new TestCa().node("one", 1), "no authority known here has signed the certificate");
+        assertRefused(new TestCa().node("one", 1), "the certificate is not signed by a trusted CA");
     }
 
     @Test

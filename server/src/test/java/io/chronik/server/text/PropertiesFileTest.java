@@ -83,7 +83,7 @@ class PropertiesFileTest {
         assertThatThrownBy(() -> PropertiesFile.read(directory.resolve("none")))
                 .hasMessage(directory + "/none: there is no such file");
         assertThatThrownBy(() -> PropertiesFile.read(cut))
-                .hasMessage(cut + ": it begins as UTF-16, and here it is not; save it as UTF-8");
+                .hasMessage(cut + ": it has a UTF-16 byte-order mark, but is not valid UTF-16 here; save it as UTF-8");
     }
 
     private static byte[] bytes(String text, Charset charset) {

@@ -43,7 +43,7 @@ class InterNodeTlsTest {
 
         assertThat(InterNodeTls.ownCertificateProblem(good)).isEmpty();
         assertThat(InterNodeTls.ownCertificateProblem(untrusted))
-                .contains("no authority known here has signed the certificate");
+                .contains("the certificate is not signed by a trusted CA");
     }
 
     @Test

@@ -77,7 +77,7 @@ public final class FeatureUpdates {
         }
         if (first.isFailure()) {
             response.setErrorCode(first.error().code())
-                    .setErrorMessage("No feature was changed, because one can not be: " + first.message());
+                    .setErrorMessage("No feature was changed, because one update is invalid: " + first.message());
             commands.clear();
         }
         return new Decision<>(request.validateOnly() ? List.of() : commands, response);
@@ -97,14 +97,14 @@ public final class FeatureUpdates {
         UpgradeType type = UpgradeType.fromCode(update.upgradeType());
         short present = level(image, update.feature());
         if (type == UpgradeType.UNKNOWN) {
-            return invalid("Unknown type of upgrade " + update.upgradeType() + ".");
+            return invalid("Unknown upgrade type " + update.upgradeType() + ".");
         }
         if (level < present && type == UpgradeType.UPGRADE) {
             return invalid("Feature " + update.feature() + " is at level " + present
-                    + " and would go down, which has to be allowed.");
+                    + "; lowering it requires the upgrade type SAFE_DOWNGRADE or UNSAFE_DOWNGRADE.");
         }
         if (level > present && type != UpgradeType.UPGRADE) {
-            return invalid("Feature " + update.feature() + " is at level " + present + " and would not go down.");
+            return invalid("Feature " + update.feature() + " is at level " + present + "; a downgrade cannot raise it.");
         }
         return ofMetadata ? checkNodes(level, present, image) : ApiError.NONE;
     }
@@ -113,11 +113,11 @@ public final class FeatureUpdates {
     /// it stays in the log.
     private static ApiError checkNodes(short level, short present, ClusterImage image) {
         if (level < present) {
-            return invalid("Feature " + MetadataVersions.FEATURE + " is at level " + present + " and can't go down.");
+            return invalid("Feature " + MetadataVersions.FEATURE + " is at level " + present + " and cannot be downgraded.");
         }
         for (NodeImage node : new TreeMap<>(image.nodes()).values()) {
             if (!node.metadataVersions().contains(level)) {
-                return invalid("Node " + node.id() + " knows " + node.metadataVersions() + " of feature "
+                return invalid("Node " + node.id() + " supports only " + node.metadataVersions() + " of feature "
                         + MetadataVersions.FEATURE + ".");
             }
         }

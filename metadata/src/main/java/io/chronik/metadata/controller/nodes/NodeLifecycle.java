@@ -82,7 +82,7 @@ public final class NodeLifecycle {
             }
             if (!present.fenced() && !present.directoryId().equals(process.directoryId())) {
                 throw new DuplicateBrokerRegistrationException(
-                        "Node " + process.nodeId() + " is registered and lives; it has another data directory.");
+                        "Node " + process.nodeId() + " is already registered and alive with a different data directory.");
             }
         }
         return register(process, NodeImage.State.FENCED, (elections, nodeId) -> elections.onRegistered(nodeId, heard));
@@ -91,8 +91,8 @@ public final class NodeLifecycle {
     private void checkLevel(NodeRegistration process) {
         short inForce = MetadataVersions.finalized(image);
         if (process.metadataVersions().contains(inForce)) return;
-        throw new UnsupportedVersionException("The cluster is at level " + inForce + " of " + MetadataVersions.FEATURE
-                + "; the release of node " + process.nodeId() + " knows " + process.metadataVersions() + ".");
+        throw new UnsupportedVersionException("The cluster is at version " + inForce + " of " + MetadataVersions.FEATURE
+                + "; the release of node " + process.nodeId() + " supports only " + process.metadataVersions() + ".");
     }
 
     /// A process of the node that is alone in the cluster starts. It has the metadata and lives at once.

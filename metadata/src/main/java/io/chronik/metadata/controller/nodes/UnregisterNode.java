@@ -49,7 +49,7 @@ public final class UnregisterNode {
 
     private Decision<Boolean> remove(NodeImage node) {
         if (!node.fenced()) {
-            throw new InvalidRequestException("Node " + node.id() + " is running; stop it before it is removed.");
+            throw new InvalidRequestException("Node " + node.id() + " is running; stop it before you remove it.");
         }
         Set<String> needed = new TreeSet<>();
         List<Command> commands = new ArrayList<>();
@@ -117,7 +117,6 @@ public final class UnregisterNode {
         String named =
                 String.join(", ", topics.stream().limit(TOPICS_IN_MESSAGE).toList());
         int more = topics.size() - TOPICS_IN_MESSAGE;
-        return "Node " + nodeId + " can't be removed: without it fewer replicas than min.insync.replicas would be in"
-                + " sync in " + named + (more > 0 ? " and " + more + " more topics" : "") + ".";
+        return "Node " + nodeId + " cannot be removed: without it, the ISR would be smaller than min.insync.replicas in " + named + (more > 0 ? " and " + more + " more topics" : "") + ".";
     }
 }

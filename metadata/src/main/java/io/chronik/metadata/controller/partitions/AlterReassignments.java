@@ -94,7 +94,7 @@ public final class AlterReassignments {
         }
         return Reassignments.settle(state, Reassignments.original(state), mayLead)
                 .orElseThrow(() -> new InvalidReplicaAssignmentException(
-                        "None of the replicas that the partition would go back to can lead it now."));
+                        "Cannot cancel the reassignment: none of the original replicas can become leader now."));
     }
 
     private Optional<PartitionImage> move(PartitionImage state, List<Integer> target) {
@@ -146,7 +146,7 @@ public final class AlterReassignments {
                         settled.partitionEpoch(),
                         settled.uncleanEpoch()))
                 .orElseThrow(() -> new InvalidReplicaAssignmentException(
-                        "None of the replicas in sync that would stay can lead the partition."));
+                        "None of the ISR members that would remain can become leader of the partition."));
         return Optional.of(Reassignments.next(onTheWay, mayLead)
                 .map(done -> atOnce(done, onTheWay))
                 .orElse(onTheWay));

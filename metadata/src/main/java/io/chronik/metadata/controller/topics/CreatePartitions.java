@@ -99,7 +99,8 @@ public final class CreatePartitions {
     private int additional(CreatePartitionsTopic asked, int present) {
         if (Topic.isInternal(asked.name())) {
             throw new InvalidPartitionsException("The topic " + asked.name()
-                    + " can't grow: the number of its partitions says who coordinates what. Delete it to begin anew.");
+                    + " cannot get more partitions: its partition count maps groups and transactions to their"
+ + " coordinators. To change the count, delete the topic.");
         }
         if (asked.count() == present) {
             throw new InvalidPartitionsException("Topic already has " + present + " partition(s).");

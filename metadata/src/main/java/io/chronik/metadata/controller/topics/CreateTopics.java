@@ -184,7 +184,7 @@ public final class CreateTopics {
 
     private void checkName(String name) {
         if (name.equals(Topic.CLUSTER_METADATA_TOPIC_NAME)) {
-            throw new InvalidRequestException("Nobody creates the topic " + name + ".");
+            throw new InvalidRequestException("Clients cannot create the topic " + name + ".");
         }
         Topic.validate(name);
         if (image.topic(name).isPresent()) throw new TopicExistsException("Topic '" + name + "' already exists.");

@@ -51,7 +51,7 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
     private static void check(DescribeTopicPartitionsRequestData.Cursor cursor, List<TopicRequest> topics) {
         if (cursor.partitionIndex() < 0) throw new InvalidRequestException("The cursor's partition index is negative.");
         if (!topics.isEmpty() && topics.stream().noneMatch(topic -> topic.name().equals(cursor.topicName())))
-            throw new InvalidRequestException("The cursor's topic is none of those asked for.");
+            throw new InvalidRequestException("The cursor's topic is not one of the requested topics.");
     }
 
     private SortedSet<String> names(DescribeTopicPartitionsRequestData asked) {

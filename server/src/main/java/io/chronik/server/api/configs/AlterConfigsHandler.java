@@ -75,7 +75,7 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
                 wanted.replaceAll()
                         ? new ApiError(
                                 Errors.INVALID_REQUEST,
-                                "AlterConfigs can not change loggers; use IncrementalAlterConfigs")
+                                "AlterConfigs cannot change loggers; use IncrementalAlterConfigs")
                         : LoggerChanges.make(resource.name(), nodeId, wanted.changes(), validateOnly));
     }
 

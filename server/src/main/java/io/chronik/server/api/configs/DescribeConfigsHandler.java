@@ -67,7 +67,7 @@ final class DescribeConfigsHandler implements ApiHandler {
         for (DescribeConfigsResource resource : asked.resources()) {
             DescribeConfigsResult result = settings < MAX_SETTINGS
                     ? describe(resource, description)
-                    : failed(new InvalidRequestException("Too many settings for one reply; ask for fewer resources"));
+                    : failed(new InvalidRequestException("Too many configs for one response; request fewer resources"));
             var described =
                     new ConfigResource(ConfigResource.Type.forId(resource.resourceType()), resource.resourceName());
             settings += seen.add(described) ? result.configs().size() : SETTINGS_PER_REPEAT;

@@ -55,7 +55,7 @@ public final class RaftHandler implements ApiHandler {
     private static void reply(ClientRequest request, @Nullable ApiMessage answer, @Nullable Throwable failure) {
         if (answer != null)
             request.guarded(() -> request.reply(response(answer))).run();
-        else request.close("the metadata quorum does not answer: " + failure);
+        else request.close("the metadata quorum did not respond: " + failure);
     }
 
     private static AbstractResponse response(ApiMessage answer) {
@@ -67,7 +67,7 @@ public final class RaftHandler implements ApiHandler {
             case EndQuorumEpochResponseData end -> new EndQuorumEpochResponse(end);
             case UpdateRaftVoterResponseData update -> new UpdateRaftVoterResponse(update);
             case DescribeQuorumResponseData describe -> new DescribeQuorumResponse(describe);
-            default -> throw new IllegalArgumentException("not an answer of the metadata quorum: " + answer.getClass());
+            default -> throw new IllegalArgumentException("not a Raft response: " + answer.getClass());
         };
     }
 }

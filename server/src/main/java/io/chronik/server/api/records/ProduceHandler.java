@@ -188,7 +188,7 @@ public final class ProduceHandler implements ApiHandler {
                     if (!batch.isTransactional()) {
                         partition.lane().execute(() -> append(partition, records, slot));
                     } else if (gated.put(partition, error -> appendUnless(error, partition, records, slot)) != null) {
-                        throw new InvalidRequestException("The request has a partition twice.");
+                        throw new InvalidRequestException("The request contains the same partition twice.");
                     }
                 }
             }
@@ -213,7 +213,7 @@ public final class ProduceHandler implements ApiHandler {
             fail(
                     slot,
                     ErrorMapping.ofCoordinator(error, request.header().apiVersion()),
-                    "The coordinator of the transaction does not know that this partition is part of it: " + error);
+                    "The transaction coordinator did not confirm that this partition is part of the transaction: " + error);
             onFilled();
         }
 
@@ -291,7 +291,7 @@ public final class ProduceHandler implements ApiHandler {
             try {
                 telling.run();
             } catch (RuntimeException unforeseen) {
-                LOG.atError().setCause(unforeseen).log("the answer to a Produce could not be made");
+                LOG.atError().setCause(unforeseen).log("failed to build a Produce response");
                 failure = unforeseen;
             }
         }

@@ -83,7 +83,7 @@ final class ConfigSources {
 
     private void reportIfDifferent(RawSetting loser, RawSetting winner) {
         if (!loser.value().equals(winner.value()) && !isGeneratedId(loser) && !isGeneratedId(winner))
-            notices.add(winner.name() + " is set twice: " + winner.origin() + " counts, not " + loser.origin());
+            notices.add(winner.name() + " is set twice: " + winner.origin() + " overrides " + loser.origin());
     }
 
     void readSets(List<String> texts) {

@@ -62,7 +62,7 @@ final class ForeignSettings {
                     "certificate.password tls.*client.auth tls.truststore.file tls.type",
                     "it belongs to Bitnami's image; set Kafka's ssl.* settings, such as ssl.client.auth"),
             new Family("cluster.id", "set chronik.cluster.id, or the variable CLUSTER_ID"),
-            new Family("create.topics", "make topics with --seed or the variable KAFKA_CREATE_TOPICS"));
+            new Family("create.topics", "create topics with --seed or the variable KAFKA_CREATE_TOPICS"));
 
     private ForeignSettings() {}
 

@@ -163,7 +163,7 @@ public final class NodeConfigLoader {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            problems.add("log.dirs: " + text.replaceAll("\\p{Cntrl}", "?") + " can not be a directory's name");
+            problems.add("log.dirs: " + text.replaceAll("\\p{Cntrl}", "?") + " is not a valid directory name");
             return Path.of("");
         }
     }

@@ -169,11 +169,11 @@ final class SettingValidator {
         String invalid = "Invalid value " + value + " for " + key.name() + ": ";
         if (value.chars()
                 .anyMatch(character -> Character.isISOControl(character) && !Character.isWhitespace(character)))
-            return Optional.of(invalid + "it has characters that can not be seen; remove them");
+            return Optional.of(invalid + "it contains control characters; remove them");
         String bare = ValueSuggestion.bare(value);
         return bare.equals(value.strip())
                 ? Optional.empty()
-                : Optional.of(invalid + "quotes, and a comment behind it, would become part of it; write " + key.name()
+                : Optional.of(invalid + "quotes and a trailing comment would become part of the value; write " + key.name()
                         + "=" + bare);
     }
 

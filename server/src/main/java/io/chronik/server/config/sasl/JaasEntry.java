@@ -47,11 +47,11 @@ public record JaasEntry(String module, Map<String, String> options) {
         Map<String, String> options = new LinkedHashMap<>();
         while (true) {
             String name = next(words);
-            if (name == null) throw new Malformed("a semicolon must end it");
+            if (name == null) throw new Malformed("it must end with a semicolon");
             if (words.ttype == ';') return options;
             if (isMark(words)) throw new Malformed("the name of an option is missing before =");
             if (next(words) == null || words.ttype != '=')
-                throw new Malformed("option " + (options.size() + 1) + " has no = behind its name");
+                throw new Malformed("option " + (options.size() + 1) + " has no = after its name");
             String value = next(words);
             if (value == null || isMark(words)) throw new Malformed("option " + (options.size() + 1) + " has no value");
             options.put(name, value);
@@ -79,7 +79,7 @@ public record JaasEntry(String module, Map<String, String> options) {
             if (kind == StreamTokenizer.TT_EOF) return null;
             return words.sval != null ? words.sval : "";
         } catch (IOException e) {
-            throw new IllegalStateException("a text can be read", e);
+            throw new IllegalStateException("reading from a string cannot fail", e);
         }
     }
 }

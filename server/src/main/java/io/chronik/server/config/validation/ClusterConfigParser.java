@@ -56,11 +56,11 @@ public final class ClusterConfigParser {
         String initial = settings.text(INITIAL).orElse("");
         if (voters.isEmpty()) return dynamicCluster(dynamic, list, initial);
         if (!initial.isEmpty() && !initial.equals(DynamicQuorumParser.NONE))
-            notices.add(INITIAL + " is ignored: " + VOTERS + " names the first nodes");
+            notices.add(INITIAL + " is ignored: " + VOTERS + " lists the initial voters");
         List<HostPort> members = others(dynamic, list, voters);
         if (voters.size() > 1 && !members.isEmpty())
             problems.add(VOTERS + " (--cluster) forms a new cluster and " + MEMBERS
-                    + " (--join) joins one that exists; use one of them");
+                    + " (--join) joins an existing one; use only one of them");
         return ClusterConfig.of(settings, voters, members, DynamicQuorum.UNUSED);
     }
 
@@ -99,7 +99,7 @@ public final class ClusterConfigParser {
         boolean exists =
                 clients.stream().anyMatch(client -> client.securityProtocol().equals(wanted));
         if (exists && cluster.bootstrapsAlone()) return;
-        problems.add(INTER_BROKER + " is " + wanted + ", but nodes talk over their internal listener, "
+        problems.add(INTER_BROKER + " is " + wanted + ", but nodes communicate over their internal listener, "
                 + internalListener.name() + ", which is PLAINTEXT; map that to SSL in listener.security.protocol.map,"
                 + " or remove the setting to replicate without TLS and authentication");
     }
@@ -187,11 +187,10 @@ public final class ClusterConfigParser {
         founders.forEach((id, address) -> {
             if (address.isLocal() && !allLocal)
                 problems.add(setting + ": node " + id + " is at " + address
-                        + ", which nodes on other machines can not reach; write the address that they use");
+                        + ", which nodes on other machines cannot reach; use an address that they can reach");
         });
         if (internal.port() == own.port() && !own.isLocal() && internal.isLocal())
-            problems.add("the internal listener is on " + internal + ", which other machines can not reach; set"
-                    + " chronik.internal.listener (--internal) to " + own
+            problems.add("the internal listener is on " + internal + ", which other machines cannot reach; set chronik.internal.listener (--internal) to " + own
                     + " and chronik.insecure.listener.allow=true");
     }
 
@@ -205,8 +204,8 @@ public final class ClusterConfigParser {
             boolean isPublished = client.bind().isWildcard() && settings.flag("chronik.advertised.loopback.allow");
             if (told.isLocal() && !isPublished)
                 problems.add("listener " + client.name() + ": the other nodes would send clients to " + told
-                        + ", which only this machine reaches; set --listen (or advertised.listeners) to an address of"
-                        + " this machine that clients use, and chronik.insecure.listener.allow=true");
+                        + ", which only this machine can reach; set --listen (or advertised.listeners) to an"
+ + " address of this machine that clients use, and chronik.insecure.listener.allow=true");
         }
     }
 

@@ -23,7 +23,7 @@ public final class DataDirectoryValidator {
     /// Why no data may go to `name`, and what to write instead where that is known; empty when it may.
     public static Optional<String> problem(String name, Map<String, String> environment) {
         String bare = ValueSuggestion.bare(name);
-        if (bare.isEmpty()) return Optional.of("no directory is named; write one, as in /var/lib/chronik");
+        if (bare.isEmpty()) return Optional.of("no directory is given; specify one, such as /var/lib/chronik");
         String cause = cause(name.strip(), bare);
         if (cause.isEmpty() || hasNode(name.strip())) return Optional.empty();
         return Optional.of(cause + "; write " + meant(bare, environment));
@@ -40,10 +40,10 @@ public final class DataDirectoryValidator {
 
     private static String cause(String name, String bare) {
         if (QUOTED.matcher(name).find()) return "quotes would become part of the directory's name";
-        if (!name.equals(bare)) return "a comment behind the value would become part of the directory's name";
-        if (bare.startsWith("~")) return "~ is not replaced here";
-        if (VARIABLE.matcher(bare).find()) return "variables are not replaced here";
-        if (bare.startsWith("file:")) return "a path is wanted, not a URL";
+        if (!name.equals(bare)) return "a comment after the value would become part of the directory's name";
+        if (bare.startsWith("~")) return "~ is not expanded here";
+        if (VARIABLE.matcher(bare).find()) return "variables are not expanded here";
+        if (bare.startsWith("file:")) return "expected a path, not a URL";
         return "";
     }
 
@@ -55,7 +55,7 @@ public final class DataDirectoryValidator {
             return Matcher.quoteReplacement(value == null ? variable.group() : value);
         });
         boolean whole = path.startsWith("/") && cause(path, path).isEmpty();
-        return whole ? path : "the whole path, as in /var/lib/chronik";
+        return whole ? path : "an absolute path, such as /var/lib/chronik";
     }
 
     private static String name(MatchResult variable) {

@@ -33,7 +33,7 @@ public final class GroupConfigValidator {
     public static void check(NodeSettings node, List<String> problems) {
         for (String name : BOUNDED) {
             if (node.number(bound(name, "min")) > node.number(bound(name, "max")))
-                problems.add(bound(name, "min") + " is larger than " + bound(name, "max") + "; exchange them");
+                problems.add(bound(name, "min") + " is larger than " + bound(name, "max") + "; swap them");
             else
                 outside(name, node.number("group." + name), node)
                         .ifPresent(wrong -> problems.add("group." + name + " " + wrong));
@@ -44,9 +44,9 @@ public final class GroupConfigValidator {
             if (node.number(heartbeat) >= node.number(session))
                 problems.add(heartbeat + " must be less than " + session + "; lower it");
         }
-        if (!node.list(PROTOCOLS).contains("classic")) problems.add(PROTOCOLS + " must name classic; add it");
+        if (!node.list(PROTOCOLS).contains("classic")) problems.add(PROTOCOLS + " must include classic; add it");
         if (node.number("group.min.session.timeout.ms") > node.number("group.max.session.timeout.ms"))
-            problems.add("group.min.session.timeout.ms is larger than group.max.session.timeout.ms; exchange them");
+            problems.add("group.min.session.timeout.ms is larger than group.max.session.timeout.ms; swap them");
     }
 
     /// Why a node can not be given `value` for `name` while it runs; both are good by themselves.

@@ -105,7 +105,7 @@ public final class ListenerConfigParser {
             if (address == null)
                 problems.add(key + ": " + element + " is not an address; write it as PLAINTEXT://127.0.0.1:9092");
             else if (addresses.put(element.substring(0, scheme).toUpperCase(Locale.ROOT), address) != null)
-                problems.add(key + ": the listener " + element.substring(0, scheme) + " is there twice; rename one");
+                problems.add(key + ": the listener " + element.substring(0, scheme) + " is listed twice; rename one");
         }
         return addresses;
     }
@@ -152,7 +152,7 @@ public final class ListenerConfigParser {
     private HostPort withHost(String name, HostPort advertised, HostPort bind) {
         int port = advertised.port() != 0 ? advertised.port() : bind.port();
         if (port == 0)
-            problems.add("advertised.listeners: clients can not connect to " + advertised + "; name a port, or remove "
+            problems.add("advertised.listeners: clients cannot connect to " + advertised + "; name a port, or remove "
                     + name + " from it to advertise the port that the listener gets");
         if (!advertised.host().isEmpty()) return new HostPort(advertised.host(), port);
         Optional<String> host = bind.isWildcard() ? LocalHostName.canonical() : Optional.of(bind.host());
@@ -203,7 +203,7 @@ public final class ListenerConfigParser {
         try {
             SslPrincipalMapper.fromRules(settings.text(NAMES).orElse(""));
         } catch (IllegalArgumentException wrong) {
-            problems.add(NAMES + " can not be read; write rules as RULE:^CN=(.*?),.*$/$1/L,DEFAULT");
+            problems.add(NAMES + " cannot be parsed; write rules such as RULE:^CN=(.*?),.*$/$1/L,DEFAULT");
         }
     }
 
@@ -217,8 +217,8 @@ public final class ListenerConfigParser {
     private void checkKeys(String name) {
         NodeSettings own = settings.ofListener(name);
         if (!own.isSet("ssl.keystore.location") && !own.isSet("ssl.keystore.certificate.chain"))
-            problems.add("listener " + name + " needs a certificate; set ssl.keystore.location to a PEM, PKCS12 or JKS"
-                    + " file with it and its private key");
+            problems.add("listener " + name + " needs a certificate; set ssl.keystore.location to a PEM, PKCS12 or JKS file that"
+ + " contains the certificate and its private key");
     }
 
     /// Nobody can use it without a certificate or a login, nor listen to those who do.
@@ -261,7 +261,7 @@ public final class ListenerConfigParser {
         try {
             if (!bind.isLoopback()) open.add(what + " on " + bind);
         } catch (UnknownHostException e) {
-            problems.add(what + ": the host " + bind.host() + " is not known; use an address of this machine");
+            problems.add(what + ": the host " + bind.host() + " does not resolve; use an address of this machine");
         }
         return bind;
     }
@@ -278,11 +278,11 @@ public final class ListenerConfigParser {
                 problems.add("advertised.listeners names " + name + ", which is not one of listeners ("
                         + String.join(", ", bound.keySet()) + "); add it there or remove it here");
             if (!HOST_NAME.matcher(address.host()).matches())
-                problems.add("advertised.listeners: " + address.host() + " is not a host name, and nothing fills it"
-                        + " in; write the name itself, or ${env:NAME} with a config provider");
+                problems.add("advertised.listeners: " + address.host() + " is not a host name, and variables are not expanded here; write the name itself, or"
+ + " ${env:NAME} with a config provider");
             else if (address.isWildcard() && !address.host().isEmpty())
-                problems.add("advertised.listeners: clients can not connect to " + address
-                        + "; name a host and port that they reach");
+                problems.add("advertised.listeners: clients cannot connect to " + address
+                        + "; use a host and port that they can reach");
         });
     }
 

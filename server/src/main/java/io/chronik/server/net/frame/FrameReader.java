@@ -210,7 +210,7 @@ public final class FrameReader {
 
     private void checkSizeFor(ByteBuf frame) throws BadFrame {
         if (size > maxOtherRequestBytes && frame.getShort(frame.readerIndex()) != ApiKeys.PRODUCE.id)
-            throw new BadFrame("request too long for its kind", size);
+            throw new BadFrame("request too large for its API", size);
     }
 
     private Frame completed(ByteBuf bytes) throws BadFrame {

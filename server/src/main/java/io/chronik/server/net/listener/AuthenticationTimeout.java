@@ -86,7 +86,7 @@ final class AuthenticationTimeout implements UnauthenticatedConnections.Entry {
         connection.client().eventLoop().execute(() -> {
             if (!awaited) return;
             sentAway = true;
-            connection.reject("too many that have not logged in; this was the oldest");
+            connection.reject("too many unauthenticated connections; this was the oldest from the address with the most");
         });
     }
 }

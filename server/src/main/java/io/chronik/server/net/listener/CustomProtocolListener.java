@@ -87,7 +87,7 @@ public final class CustomProtocolListener implements AutoCloseable {
                                         .addKeyValue("listener", name)
                                         .addKeyValue("peer", peer.getAddress().getHostAddress())
                                         .addKeyValue("limit", max)
-                                        .log("connection refused: too many");
+                                        .log("connection rejected: too many connections");
                             var _ = connection.close();
                             return;
                         }

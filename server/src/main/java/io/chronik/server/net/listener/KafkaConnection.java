@@ -513,9 +513,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     void checkDeadlines(long nowNs, long pausedNs) {
         introduction.extend(pausedNs);
         if (frameStartNs != 0) frameStartNs += Math.min(pausedNs, nowNs - frameStartNs);
-        if (introduction.isLate(nowNs)) reject("neither a login nor a request in time");
+        if (introduction.isLate(nowNs)) reject("timed out waiting for authentication or a first request");
         else if (frameStartNs != 0 && nowNs - frameStartNs > MILLISECONDS.toNanos(settings.frameMs()))
-            reject("frame took too long");
+            reject("timed out waiting for the rest of a request");
         else if (replies.allAnswered() && nowNs - lastActiveNs > MILLISECONDS.toNanos(settings.idleMs())) {
             LOG.atDebug().addKeyValue("peer", client.peer().getHostAddress()).log("idle connection closed");
             close();

@@ -96,7 +96,7 @@ public final class KafkaListener {
             return;
         }
         if (!shared.limits().tryAcquire(peer)) {
-            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection refused: too many");
+            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection rejected: too many connections (max.connections or max.connections.per.ip)");
             var _ = channel.close();
             return;
         }
@@ -109,7 +109,7 @@ public final class KafkaListener {
         });
         if (answer.waitMs() > 0) slowDown(channel, answer);
         if (!answer.accepted()) {
-            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection refused: too many, or too fast");
+            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection rejected: the listener's connection limit or a connection rate quota is exceeded");
             if (answer.waitMs() == 0) {
                 var _ = channel.close();
             }

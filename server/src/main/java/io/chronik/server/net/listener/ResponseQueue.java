@@ -109,7 +109,7 @@ final class ResponseQueue {
             }
             case RequestOutcome.Nothing() -> {}
             case RequestOutcome.Close(String reason) -> {
-                LOG.atDebug().addKeyValue("reason", reason).log("connection closed instead of an answer");
+                LOG.atDebug().addKeyValue("reason", reason).log("connection closed without a response");
                 hangUp();
             }
         }
@@ -138,7 +138,7 @@ final class ResponseQueue {
             if (ErrorResponses.of(request.body(), new UnknownServerException())
                     instanceof RequestOutcome.Body(var error)) return send(encode(request, error));
         } catch (RuntimeException e) {
-            LOG.atDebug().setCause(e).log("nor could the error");
+            LOG.atDebug().setCause(e).log("error response could not be encoded");
         }
         hangUp();
         return 0;

@@ -24,7 +24,7 @@ public final class ErrorMessages {
             }
             return cut;
         } catch (ReflectiveOperationException e) {
-            throw new LinkageError("not a message as the library makes them: " + message.getClass(), e);
+            throw new LinkageError("not a generated Kafka message class: " + message.getClass(), e);
         }
     }
 

@@ -27,7 +27,7 @@ public interface Encryption {
 
         @Override
         public SslContext context() {
-            throw new IllegalStateException("there is no TLS here");
+            throw new IllegalStateException("TLS is not configured");
         }
 
         @Override

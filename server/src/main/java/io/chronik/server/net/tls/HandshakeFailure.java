@@ -17,32 +17,32 @@ public final class HandshakeFailure {
     private static final List<Map.Entry<String, String>> MESSAGES = List.of(
             Map.entry(
                     "peer_did_not_return_a_certificate",
-                    "the peer showed no certificate of an authority known here, and must"),
+                    "a client certificate is required, but the peer sent none from a trusted CA"),
             Map.entry(
                     "empty client certificate chain",
-                    "the peer showed no certificate of an authority known here, and must"),
-            Map.entry("certificate_required", "the peer wants a certificate from here"),
-            Map.entry("unknown_ca", "the peer does not know the authority of the certificate shown here"),
-            Map.entry("certificate_expired", "the peer says that the certificate shown here has expired"),
-            Map.entry("certificate_unknown", "the peer does not accept the certificate shown here"),
-            Map.entry("certificate unknown", "the peer does not accept the certificate shown here"),
-            Map.entry("bad_certificate", "the peer does not accept the certificate shown here"),
-            Map.entry("bad certificate", "the peer does not accept the certificate shown here"),
-            Map.entry("unable to find valid certification path", "no authority known here has signed the certificate"),
-            Map.entry("signature does not match", "no authority known here has signed the certificate"),
-            Map.entry("signature check failed", "no authority known here has signed the certificate"),
-            Map.entry("path does not chain", "no authority known here has signed the certificate"),
-            Map.entry("alert_internal_error", "the peer does not accept the certificate shown here; its log says why"),
+                    "a client certificate is required, but the peer sent none from a trusted CA"),
+            Map.entry("certificate_required", "the peer requires a client certificate"),
+            Map.entry("unknown_ca", "the peer does not trust the CA of our certificate"),
+            Map.entry("certificate_expired", "the peer reports that our certificate has expired"),
+            Map.entry("certificate_unknown", "the peer rejected our certificate"),
+            Map.entry("certificate unknown", "the peer rejected our certificate"),
+            Map.entry("bad_certificate", "the peer rejected our certificate"),
+            Map.entry("bad certificate", "the peer rejected our certificate"),
+            Map.entry("unable to find valid certification path", "the certificate is not signed by a trusted CA"),
+            Map.entry("signature does not match", "the certificate is not signed by a trusted CA"),
+            Map.entry("signature check failed", "the certificate is not signed by a trusted CA"),
+            Map.entry("path does not chain", "the certificate is not signed by a trusted CA"),
+            Map.entry("alert_internal_error", "the peer rejected our certificate; its log says why"),
             Map.entry("unsupported_protocol", "no TLS version in common"),
             Map.entry("protocol_version", "no TLS version in common"),
             Map.entry("client requested protocol", "no TLS version in common"),
             Map.entry("supported protocol versions", "no TLS version in common"),
             Map.entry("no_shared_cipher", "no cipher in common"),
             Map.entry("no cipher suites in common", "no cipher in common"),
-            Map.entry("no subject alternative", "the certificate is not for this host name"),
-            Map.entry("no name matching", "the certificate is not for this host name"),
-            Map.entry("wrong_version_number", "the peer does not speak TLS"),
-            Map.entry("http_request", "the peer speaks HTTP without TLS"));
+            Map.entry("no subject alternative", "the certificate does not match the host name"),
+            Map.entry("no name matching", "the certificate does not match the host name"),
+            Map.entry("wrong_version_number", "the peer does not use TLS"),
+            Map.entry("http_request", "the peer sent plaintext HTTP"));
 
     private HandshakeFailure() {}
 
@@ -62,12 +62,12 @@ public final class HandshakeFailure {
         return switch (cause) {
             case CertificateExpiredException _ -> "the certificate has expired";
             case CertificateNotYetValidException _ -> "the certificate is not valid yet; compare the clocks";
-            case SslHandshakeTimeoutException _ -> "the handshake took too long";
-            case ClosedChannelException _ -> "the peer hung up before the handshake was over";
+            case SslHandshakeTimeoutException _ -> "the TLS handshake timed out";
+            case ClosedChannelException _ -> "the peer closed the connection during the TLS handshake";
             case CertPathValidatorException path
             when path.getCause() == null -> "the certificate is not accepted: " + path.getMessage();
             case CertPathBuilderException _
-            when cause.getCause() == null -> "no authority known here has signed the certificate";
+            when cause.getCause() == null -> "the certificate is not signed by a trusted CA";
             default -> null;
         };
     }

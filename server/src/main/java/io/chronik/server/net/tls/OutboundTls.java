@@ -20,7 +20,7 @@ public interface OutboundTls {
 
         @Override
         public SslContext clientContext() {
-            throw new IllegalStateException("there is no TLS here");
+            throw new IllegalStateException("TLS is not configured");
         }
 
         @Override

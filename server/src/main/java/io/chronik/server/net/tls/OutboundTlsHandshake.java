@@ -43,7 +43,7 @@ public final class OutboundTlsHandshake extends ChannelInboundHandlerAdapter {
         failures.line()
                 .addKeyValue("peer", context.channel().remoteAddress())
                 .addKeyValue("reason", reason)
-                .log("no TLS connection to another node");
+                .log("TLS handshake with another node failed");
         context.fireExceptionCaught(cause);
         var _ = context.close();
     }

@@ -38,7 +38,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
         var timer = context.executor()
                 .schedule(
                         () -> {
-                            if (!context.isRemoved()) handshake.refuse(context, "no TLS hello in time");
+                            if (!context.isRemoved()) handshake.refuse(context, "timed out waiting for the TLS ClientHello");
                         },
                         handshake.maxMs(),
                         MILLISECONDS);
@@ -52,7 +52,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
             if (mode != Mode.REQUIRED) context.pipeline().remove(this);
             else {
                 bytes.skipBytes(bytes.readableBytes());
-                handshake.refuse(context, "the client does not speak TLS, and this listener takes nothing else");
+                handshake.refuse(context, "the client sent plaintext, but this listener requires TLS");
             }
             return;
         }
@@ -61,7 +61,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
         int recordBytes = bytes.getUnsignedShort(bytes.readerIndex() + 3);
         if (recordBytes > MAX_RECORD_BYTES) {
             bytes.skipBytes(bytes.readableBytes());
-            handshake.refuse(context, "malformed TLS hello");
+            handshake.refuse(context, "malformed TLS ClientHello");
         } else if (bytes.readableBytes() >= HEADER_BYTES + recordBytes) handshake.begin(context);
     }
 }

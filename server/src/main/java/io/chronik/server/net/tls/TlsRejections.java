@@ -27,6 +27,6 @@ public final class TlsRejections {
                 .addKeyValue("listener", listener)
                 .addKeyValue("peer", peer.getHostAddress())
                 .addKeyValue("reason", reason)
-                .log("connection refused: TLS");
+                .log("connection rejected: TLS handshake failed");
     }
 }

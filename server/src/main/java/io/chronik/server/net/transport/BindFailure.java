@@ -23,7 +23,7 @@ public final class BindFailure extends IOException {
         if (SystemError.ADDRESS_IN_USE.isCauseOf(cause))
             return "the port is in use; stop the process that has it or choose another port";
         if (SystemError.ADDRESS_NOT_HERE.isCauseOf(cause))
-            return "this machine does not have the address; use one of its own, or 0.0.0.0 for all of them";
+            return "this machine does not have the address; use one of its own, or 0.0.0.0 for all interfaces";
         if (SystemError.PERMISSION_DENIED.isCauseOf(cause)) return "permission denied; choose a port above 1023";
         return String.valueOf(cause.getMessage());
     }

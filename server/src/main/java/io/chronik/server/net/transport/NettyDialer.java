@@ -69,7 +69,7 @@ final class NettyDialer implements Dialer {
         try {
             event.run();
         } catch (RuntimeException | Error failure) {
-            LOG.atError().setCause(failure).log("an event of a connection to another node failed");
+            LOG.atError().setCause(failure).log("unexpected error on a connection to another node");
         }
     }
 

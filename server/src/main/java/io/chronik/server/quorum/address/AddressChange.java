@@ -46,7 +46,7 @@ public record AddressChange(AddressBook addresses, boolean moved) {
             LOG.atInfo()
                     .addKeyValue("address", self.address())
                     .addKeyValue("storedAddresses", inLog)
-                    .log("this node's internal address has changed; it tells the other nodes");
+                    .log("this node's internal address has changed; announcing it to the other nodes");
         }
         if (copy) {
             LOG.atWarn()

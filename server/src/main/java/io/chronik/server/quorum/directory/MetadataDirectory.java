@@ -88,7 +88,7 @@ public final class MetadataDirectory {
             }
             return promised = Uuid.fromString(Files.readString(file).strip());
         } catch (IOException e) {
-            throw new UncheckedIOException("can't use data directory " + dataDir + ": " + e, e);
+            throw new UncheckedIOException("cannot use data directory " + dataDir + ": " + e, e);
         }
     }
 
@@ -127,7 +127,7 @@ public final class MetadataDirectory {
             Files.createDirectories(log());
             NodeProperties.syncDirectory(dataDir.resolve("metadata"));
         } catch (IOException e) {
-            throw new UncheckedIOException("can't set the metadata aside in " + dataDir + ": " + e, e);
+            throw new UncheckedIOException("cannot move the old metadata log aside in " + dataDir + ": " + e, e);
         }
         return identity;
     }
@@ -174,7 +174,7 @@ public final class MetadataDirectory {
         try {
             write(changed);
         } catch (IOException e) {
-            throw new UncheckedIOException("can't write to data directory " + dataDir + ": " + e, e);
+            throw new UncheckedIOException("cannot write to data directory " + dataDir + ": " + e, e);
         }
     }
 
@@ -200,7 +200,7 @@ public final class MetadataDirectory {
             Files.deleteIfExists(dataDir.resolve(PROMISED_ID));
             promised = null;
         } catch (IOException e) {
-            throw new UncheckedIOException("can't use data directory " + dataDir + ": " + e, e);
+            throw new UncheckedIOException("cannot use data directory " + dataDir + ": " + e, e);
         }
     }
 
@@ -234,7 +234,7 @@ public final class MetadataDirectory {
         try (Stream<Path> files = Files.list(log())) {
             return files.anyMatch(file -> file.toString().endsWith(Snapshots.SUFFIX));
         } catch (IOException e) {
-            throw new UncheckedIOException("can't use data directory " + dataDir + ": " + e, e);
+            throw new UncheckedIOException("cannot use data directory " + dataDir + ": " + e, e);
         }
     }
 

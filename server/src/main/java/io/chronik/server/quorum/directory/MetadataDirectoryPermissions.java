@@ -33,7 +33,8 @@ public final class MetadataDirectoryPermissions implements ImageListener {
             LOG.atWarn()
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", e.toString())
-                    .log("other users of this machine may read the keys of passwords");
+                    .log("failed to restrict the permissions of the metadata directory; other users of this"
+ + " machine can read the SCRAM credentials");
         }
     }
 }

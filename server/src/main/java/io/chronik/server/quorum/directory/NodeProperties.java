@@ -135,7 +135,7 @@ public record NodeProperties(
         try {
             properties.load(new StringReader(Files.readString(file)));
         } catch (IOException | IllegalArgumentException e) {
-            throw new UnusableDataDirectory("can't read " + file + ": " + e.getMessage(), e);
+            throw new UnusableDataDirectory("cannot read " + file + ": " + e.getMessage(), e);
         }
         return properties;
     }

@@ -52,8 +52,9 @@ public final class StaleDiskCheck {
         LOG.atError()
                 .addKeyValue("end", log.endOffset())
                 .addKeyValue("once", once)
-                .log("this disk is older than it was: it lost metadata that it had acknowledged. The node starts over"
-                        + " with a new directory id, and copies what it lost from the others");
+                .log("the data directory is stale, perhaps restored from a backup: it lacks metadata that"
+ + " this node had acknowledged. The node rejoins with a new directory id and copies the"
+ + " missing data from the other nodes");
         return directory.reset();
     }
 

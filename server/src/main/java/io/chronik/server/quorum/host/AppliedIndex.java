@@ -59,6 +59,6 @@ public final class AppliedIndex {
     }
 
     private static TimeoutException stopping() {
-        return new TimeoutException("the node stops before it has that metadata");
+        return new TimeoutException("the node is shutting down before it has applied that metadata offset");
     }
 }

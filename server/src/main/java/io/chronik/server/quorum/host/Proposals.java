@@ -55,7 +55,7 @@ final class Proposals {
         for (RaftEntry entry : entries) {
             if (entry.sizeBytes() > PIECE_BYTES)
                 throw new PolicyViolationException("A change of " + entry.sizeBytes()
-                        + " bytes is too large for the metadata; it may have " + PIECE_BYTES);
+                        + " bytes is too large for the metadata log; the maximum is " + PIECE_BYTES);
         }
         CompletableFuture<Long> done = new CompletableFuture<>();
         List<Piece> pieces = pieces(epoch, entries, done);

@@ -35,14 +35,14 @@ record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
                 return Optional.of(read(content.flip()));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("can't read " + path, e);
+            throw new UncheckedIOException("cannot read " + path, e);
         }
     }
 
     private ElectionState read(ByteBuffer file) throws IOException {
         if (file.remaining() < HEADER_SIZE_BYTES || file.getInt() != crc(file)) {
-            throw new IOException(path + " is damaged: this node may have voted in its present epoch, so it can't vote"
-                    + " again; restore the file from a backup");
+            throw new IOException(path + " is damaged: this node may have voted in the current epoch, so it cannot vote again;"
+ + " restore the file from a backup");
         }
         short version = file.getShort();
         if (version < QuorumStateData.LOWEST_SUPPORTED_VERSION || version > QuorumStateData.HIGHEST_SUPPORTED_VERSION) {
@@ -62,7 +62,7 @@ record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
         try {
             replace(file.rewind());
         } catch (IOException e) {
-            throw new UncheckedIOException("can't write " + path, e);
+            throw new UncheckedIOException("cannot write " + path, e);
         }
     }
 
@@ -71,7 +71,7 @@ record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
         try {
             disk.delete(path);
         } catch (IOException e) {
-            throw new UncheckedIOException("can't delete " + path, e);
+            throw new UncheckedIOException("cannot delete " + path, e);
         }
     }
 

@@ -238,7 +238,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         line.addKeyValue("leader", gone.nodeId())
                 .addKeyValue("epoch", gone.epoch())
                 .addKeyValue("candidates", candidates)
-                .log("the metadata leader's process is gone");
+                .log("the metadata leader's process has exited; starting an election");
         EndQuorumEpochRequestData farewell = RaftUtil.singletonEndQuorumEpochRequest(
                 log.topicPartition(),
                 identity.clusterId(),

@@ -20,7 +20,7 @@ final class RequestedEndpoints {
         try {
             endpoints = read(request);
         } catch (RuntimeException unreadable) {
-            throw new InvalidRequestException("a listener can't be taken: " + unreadable.getMessage(), unreadable);
+            throw new InvalidRequestException("invalid listener: " + unreadable.getMessage(), unreadable);
         }
         boolean ofLeader =
                 request instanceof BeginQuorumEpochRequestData || request instanceof EndQuorumEpochRequestData;

@@ -97,7 +97,7 @@ public final class ChronikRaftLog implements RaftLog {
             return opened;
         } catch (IOException e) {
             background.close();
-            throw new UncheckedIOException("can't open the metadata log in " + directory, e);
+            throw new UncheckedIOException("cannot open the metadata log in " + directory, e);
         } catch (RuntimeException e) {
             background.close();
             throw e;
@@ -116,7 +116,7 @@ public final class ChronikRaftLog implements RaftLog {
         if (startOffset() > 0) {
             if (earliest.isEmpty()) {
                 throw new LogDamaged("the metadata log in " + directory + " begins at " + startOffset()
-                        + ", and the snapshot of what came before is missing: restore it from a backup");
+                        + ", and the snapshot of the earlier entries is missing: restore it from a backup");
             }
             // Kafka's log starts with a whole segment after a restart.
             advanceStartOffset(earliest.get().offset());
@@ -209,7 +209,7 @@ public final class ChronikRaftLog implements RaftLog {
         try {
             task.sync();
         } catch (IOException e) {
-            throw new UncheckedIOException("can't sync the metadata log", e);
+            throw new UncheckedIOException("cannot sync the metadata log", e);
         }
         log.onSynced(task);
         dirty = false;
@@ -229,7 +229,7 @@ public final class ChronikRaftLog implements RaftLog {
         } catch (OffsetOutOfRange e) {
             throw new OffsetOutOfRangeException(e.getMessage(), e);
         } catch (IOException e) {
-            throw new UncheckedIOException("can't read the metadata log at offset " + startOffset, e);
+            throw new UncheckedIOException("cannot read the metadata log at offset " + startOffset, e);
         }
     }
 
@@ -303,8 +303,8 @@ public final class ChronikRaftLog implements RaftLog {
     public synchronized void truncateTo(long offset) {
         if (offset < highWatermark) {
             throw new IllegalArgumentException("the leader's metadata log ends at " + offset
-                    + ", below the offset " + highWatermark + " that this node knows to be committed:"
-                    + " the disks of a majority have been lost or put back to an older state");
+                    + ", below the offset " + highWatermark + " that this node knows to be committed: the disks of a majority have been lost or"
+ + " restored to an older state");
         }
         log.truncateTo(offset);
     }

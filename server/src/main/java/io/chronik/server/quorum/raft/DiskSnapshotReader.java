@@ -52,9 +52,9 @@ final class DiskSnapshotReader implements RawSnapshotReader, AutoCloseable {
     private ByteBuffer read(long position, int size) {
         ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(sizeBytes - position, 0, size));
         try {
-            if (file.read(bytes, position) < bytes.capacity()) throw new IOException("it has become shorter");
+            if (file.read(bytes, position) < bytes.capacity()) throw new IOException("the file was truncated");
         } catch (IOException e) {
-            throw new UncheckedIOException("can't read snapshot " + file.path(), e);
+            throw new UncheckedIOException("cannot read snapshot " + file.path(), e);
         }
         return bytes.flip();
     }
@@ -69,7 +69,7 @@ final class DiskSnapshotReader implements RawSnapshotReader, AutoCloseable {
             try {
                 opened = FileRecords.open(file.path().toFile(), false);
             } catch (IOException e) {
-                throw new UncheckedIOException("can't read snapshot " + file.path(), e);
+                throw new UncheckedIOException("cannot read snapshot " + file.path(), e);
             }
             records = opened;
         }

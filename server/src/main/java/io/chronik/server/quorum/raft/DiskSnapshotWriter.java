@@ -61,7 +61,7 @@ final class DiskSnapshotWriter implements RawSnapshotWriter {
         try {
             part.write(bytes, sizeBytes);
         } catch (IOException e) {
-            throw new UncheckedIOException("can't write snapshot " + part.path(), e);
+            throw new UncheckedIOException("cannot write snapshot " + part.path(), e);
         }
         sizeBytes += size;
     }
@@ -81,7 +81,7 @@ final class DiskSnapshotWriter implements RawSnapshotWriter {
             disk.rename(part.path(), target);
             disk.syncDirectory(target.resolveSibling(""));
         } catch (IOException e) {
-            throw new UncheckedIOException("can't complete snapshot " + target, e);
+            throw new UncheckedIOException("cannot complete snapshot " + target, e);
         }
         frozen = true;
         onFrozen.run();
@@ -97,7 +97,7 @@ final class DiskSnapshotWriter implements RawSnapshotWriter {
             closeFile();
             if (!frozen) disk.delete(part.path());
         } catch (IOException e) {
-            throw new UncheckedIOException("can't close snapshot " + part.path(), e);
+            throw new UncheckedIOException("cannot close snapshot " + part.path(), e);
         }
     }
 

@@ -87,7 +87,7 @@ final class SnapshotFiles implements AutoCloseable {
         try {
             for (OffsetAndEpoch id : complete.keySet()) sum += disk.size(path(id));
         } catch (IOException e) {
-            throw new UncheckedIOException("sizes of the snapshots in " + directory, e);
+            throw new UncheckedIOException("cannot read the sizes of the snapshots in " + directory, e);
         }
         return sum;
     }
@@ -101,7 +101,7 @@ final class SnapshotFiles implements AutoCloseable {
             try {
                 reader = DiskSnapshotReader.open(disk, path(id), id);
             } catch (IOException e) {
-                throw new UncheckedIOException("can't read snapshot " + path(id), e);
+                throw new UncheckedIOException("cannot read snapshot " + path(id), e);
             }
             entry.reader = reader;
         }
@@ -114,7 +114,7 @@ final class SnapshotFiles implements AutoCloseable {
         try {
             return DiskSnapshotWriter.create(disk, part, path(id), id, () -> add(id));
         } catch (IOException e) {
-            throw new UncheckedIOException("can't write snapshot " + part, e);
+            throw new UncheckedIOException("cannot write snapshot " + part, e);
         }
     }
 
@@ -148,7 +148,7 @@ final class SnapshotFiles implements AutoCloseable {
             disk.delete(path(id));
             LOG.atInfo().addKeyValue("snapshot", id).log("old metadata snapshot deleted");
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("snapshot", id).setCause(e).log("old metadata snapshot not deleted");
+            LOG.atWarn().addKeyValue("snapshot", id).setCause(e).log("failed to delete an old metadata snapshot");
         }
     }
 

@@ -34,7 +34,7 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
         for (int failures = 0; ; failures++) {
             try {
                 T result = call.run();
-                if (failures > 0) LOG.atInfo().addKeyValue("file", path).log("there is room for metadata again");
+                if (failures > 0) LOG.atInfo().addKeyValue("file", path).log("disk space is available again; metadata writes resume");
                 return result;
             } catch (IOException e) {
                 if (!SystemError.isDiskFull(e) || isClosedAfterPause()) throw e;
@@ -42,7 +42,7 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
                     LOG.atError()
                             .addKeyValue("file", path)
                             .addKeyValue("cause", e.getMessage())
-                            .log("metadata waits for room on the disk");
+                            .log("the disk is full; metadata writes wait until space is freed");
                 }
             }
         }

@@ -18,7 +18,7 @@ public record NoControllerDiagnosis(boolean votes, boolean copy, List<Contact> c
         RESPONDS("responds"),
         NO_RESPONSE("does not respond"),
         OTHER_CLUSTER("belongs to another cluster"),
-        OTHER_DIRECTORY("responds but can't vote, because it has an empty disk or another node id"),
+        OTHER_DIRECTORY("responds but cannot vote, because it has an empty disk or another node id"),
         NOT_CONTACTED("is not contacted, because that address was stored before this node moved");
 
         private final String text;

@@ -56,7 +56,7 @@ public final class RaftRecords {
             case MemoryRecords memory -> memory;
             case UnalignedMemoryRecords memory -> MemoryRecords.readableRecords(memory.buffer());
             case TransferableRecords elsewhere -> readAll(elsewhere);
-            default -> throw new IllegalArgumentException("can't read " + records.getClass());
+            default -> throw new IllegalArgumentException("cannot read " + records.getClass());
         };
     }
 
@@ -65,10 +65,10 @@ public final class RaftRecords {
         try {
             while (sink.buffer.hasRemaining()) {
                 int position = sink.buffer.position();
-                if (records.writeTo(sink, position, sink.buffer.remaining()) <= 0) throw new IOException("cut short");
+                if (records.writeTo(sink, position, sink.buffer.remaining()) <= 0) throw new IOException("unexpected end of records");
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("can't read the metadata log", e);
+            throw new UncheckedIOException("cannot read the metadata log", e);
         }
         return MemoryRecords.readableRecords(sink.buffer.flip());
     }

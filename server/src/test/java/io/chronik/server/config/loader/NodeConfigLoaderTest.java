@@ -208,19 +208,19 @@ class NodeConfigLoaderTest {
         listeners=127.0.0.1:9092                | 127.0.0.1:9092 is not an address
         listeners=PLAINTEXT://0.0.0.0:9092      | use 127.0.0.1, SASL_SSL, or SSL with ssl.client.auth=required, or set chronik.insecure
         listeners=CONTROLLER://127.0.0.1:9093   | has no listener for clients
-        advertised.listeners=PLAINTEXT://0.0.0.0:1 | clients can not connect to 0.0.0.0:1
+        advertised.listeners=PLAINTEXT://0.0.0.0:1 | clients cannot connect to 0.0.0.0:1
         advertised.listeners=OTHER://a:1        | names OTHER, which is not one of listeners (PLAINTEXT)
         chronik.http.listener=127.0.0.1:9092    | listener PLAINTEXT and chronik.http.listener both use port 9092
         chronik.http.listener=here              | must be host:port
         chronik.port.offset=60000               | makes port 9092 larger than 65535
         authorizer.class.name=org.x.Authorizer  | must be org.apache.kafka.metadata.authorizer.StandardAuthorizer
         super.users=admin                       | must be principals such as User:admin
-        ssl.principal.mapping.rules=CN          | write rules as RULE:
+        ssl.principal.mapping.rules=CN          | write rules such as RULE:
         chronik.security=required               | it belongs to the cluster
         ssl.engine.factory.class=x              | Chronik loads no plug-ins
         listener.name.plaintext.sasl.jaas.config=x | name the mechanism too
         listener.name.internal.ssl.client.auth=x | must be one of required, requested, none
-        security.inter.broker.protocol=SSL      | nodes talk over their internal listener
+        security.inter.broker.protocol=SSL      | nodes communicate over their internal listener
         process.roles=broker                    | write broker,controller or remove it
         controller.quorum.voters=2@localhost:9093 | names node 2, but this is node 1
         controller.quorum.voters=1@a:1,2@b:1    | is on port 9093; make them the same
@@ -229,13 +229,13 @@ class NodeConfigLoaderTest {
         log.dirs=/a,/b                          | must name one directory
         log.dirs="/tmp/x"                       | quotes would become part of the directory's name; write /tmp/x (--set)
         log.dirs='/tmp/x'                       | write /tmp/x (--set)
-        log.dirs=~/data                         | ~ is not replaced here; write /home/u/data (--set)
-        log.dirs=${HOME}/data                   | variables are not replaced here; write /home/u/data (--set)
+        log.dirs=~/data                         | ~ is not expanded here; write /home/u/data (--set)
+        log.dirs=${HOME}/data                   | variables are not expanded here; write /home/u/data (--set)
         log.dirs=$HOME/data                     | write /home/u/data (--set)
-        log.dirs=$NOWHERE/data                  | write the whole path, as in /var/lib/chronik (--set)
-        log.dirs=/data # disk                   | a comment behind the value would become part of
-        log.dirs=file:///data                   | a path is wanted, not a URL; write /data (--set)
-        log.dirs=                               | log.dirs : no directory is named
+        log.dirs=$NOWHERE/data                  | write an absolute path, such as /var/lib/chronik (--set)
+        log.dirs=/data # disk                   | a comment after the value would become part of
+        log.dirs=file:///data                   | expected a path, not a URL; write /data (--set)
+        log.dirs=                               | log.dirs : no directory is given
         num.partitions=3 # three                | must be a whole number of at most 32 bits; write num.partitions=3 (--set)
         num.partitions="3"                      | write num.partitions=3 (--set)
         num.partitions=                         | Empty value for num.partitions: must be a whole number of at most 32 bits, as in num.partitions=1 (--set)
@@ -251,7 +251,7 @@ class NodeConfigLoaderTest {
         compression.type=GZIP                   | write compression.type=gzip (--set)
         broker.rack="r1"                        | write broker.rack=r1 (--set)
         broker.rack=r1 # first                  | write broker.rack=r1 (--set)
-        broker.rack=a\033[31m                  | a\\u001b[31m for broker.rack: it has characters that can not be seen; remove them (--set)
+        broker.rack=a\033[31m                  | a\\u001b[31m for broker.rack: it contains control characters; remove them (--set)
         """)
     void aProblemIsOneLineThatSaysWhatToDo(String setting, String expected) {
         // When
@@ -365,7 +365,7 @@ class NodeConfigLoaderTest {
         StartFlags flag = new StartFlags(Path.of("~/data"), null, null, null, null, null, null, null);
         Map<String, String> environment = Map.of("HOME", "/home/u");
         assertThatThrownBy(() -> loader.load(null, environment, List.of(), flag))
-                .hasMessage("log.dirs ~/data: ~ is not replaced here; write /home/u/data (--data-dir)");
+                .hasMessage("log.dirs ~/data: ~ is not expanded here; write /home/u/data (--data-dir)");
         assertThatThrownBy(() -> loader.load(null, Map.of("KAFKA_LOG_DIRS", "'/x'"), List.of(), StartFlags.NONE))
                 .hasMessageContaining("write /x (KAFKA_LOG_DIRS)");
     }
@@ -465,7 +465,7 @@ class NodeConfigLoaderTest {
         assertThat(config.topics().partitions()).isEqualTo(3);
         assertThat(config.notices())
                 .containsExactly(
-                        "num.partitions is set twice: %s, line 3 counts, not %s, line 1".formatted(file, file));
+                        "num.partitions is set twice: %s, line 3 overrides %s, line 1".formatted(file, file));
     }
 
     /// What follows from a value that was refused by itself would only confuse.

@@ -27,6 +27,6 @@ class PublishedPortTest {
 
     @Test
     void aNodeThatOnlyItsOwnMachineReachesMayNot() {
-        assertThatThrownBy(() -> load("127.0.0.1:9092")).hasMessageContaining("which only this machine reaches");
+        assertThatThrownBy(() -> load("127.0.0.1:9092")).hasMessageContaining("which only this machine can reach");
     }
 }

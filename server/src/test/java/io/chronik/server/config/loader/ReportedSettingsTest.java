@@ -69,7 +69,7 @@ class ReportedSettingsTest {
     @Test
     void twoVariablesThatDisagreeAreReported() {
         assertThat(load(Map.of("KAFKA_BROKER_ID", "2", "KAFKA_NODE_ID", "3")).notices())
-                .containsExactly("node.id is set twice: KAFKA_NODE_ID counts, not KAFKA_BROKER_ID");
+                .containsExactly("node.id is set twice: KAFKA_NODE_ID overrides KAFKA_BROKER_ID");
     }
 
     @Test
@@ -104,7 +104,7 @@ class ReportedSettingsTest {
                 .isEmpty();
         assertThat(check.problem(
                         ClusterImage.EMPTY, new ConfigResource(ConfigResource.Type.BROKER, "1"), change, false))
-                .hasValueSatisfying(error -> assertThat(error.message()).contains("entity default"));
+                .hasValueSatisfying(error -> assertThat(error.message()).contains("--entity-default"));
     }
 
     private NodeConfig load(Map<String, String> environment, String... settings) {

@@ -65,7 +65,7 @@ class JaasEntryTest {
         ''                      | names no login module
         Module                  | `required` must follow
         Module user_a="x";      | `required` must follow
-        Module required a="x"   | a semicolon must end it
+        Module required a="x"   | it must end with a semicolon
         Module required a;      | option 1 has no =
         Module required a=;     | option 1 has no value
         Module required a="x" = | the name of an option is missing

@@ -74,7 +74,7 @@ class ClusterConfigParserTest {
                         .internal()
                         .advertised())
                 .isEqualTo(new HostPort("10.0.0.1", 9093));
-        assertThat(problem(founders)).contains("other machines can not reach").contains("--internal");
+        assertThat(problem(founders)).contains("other machines cannot reach").contains("--internal");
     }
 
     @Test
@@ -120,7 +120,7 @@ class ClusterConfigParserTest {
             1@127.0.0.1:9093,2@0.0.0.0:9193   | is not id@host:port
             2@127.0.0.1:9193,3@127.0.0.1:9293 | does not name this node, 1
             1@127.0.0.1:9193,2@127.0.0.1:9293 | is on port 9093
-            1@127.0.0.1:9093,2@10.0.0.2:9093  | which nodes on other machines can not reach
+            1@127.0.0.1:9093,2@10.0.0.2:9093  | which nodes on other machines cannot reach
             """)
     void aListThatCanNotWorkIsRefused(String voters, String expected) {
         assertThat(problem("controller.quorum.voters=" + voters)).contains(expected);
@@ -129,7 +129,7 @@ class ClusterConfigParserTest {
     @Test
     void formingAndJoiningAtOnceIsRefused() {
         assertThat(problem(THREE, "controller.quorum.bootstrap.servers=127.0.0.1:9993"))
-                .contains("use one of them");
+                .contains("use only one of them");
     }
 
     @Test

@@ -26,9 +26,9 @@ class GroupConfigValidatorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        group.coordinator.rebalance.protocols=consumer | group.coordinator.rebalance.protocols must name classic
+        group.coordinator.rebalance.protocols=consumer | group.coordinator.rebalance.protocols must include classic
         group.consumer.assignment.interval.ms=15001    | group.consumer.max.assignment.interval.ms
-        group.consumer.min.session.timeout.ms=60001    | exchange them
+        group.consumer.min.session.timeout.ms=60001    | swap them
         """)
     void whatTheCoordinatorWouldNotStartWithIsNamed(String set, String problem) {
         assertThatThrownBy(() -> start(set)).isInstanceOf(ConfigProblem.class).hasMessageContaining(problem);

@@ -89,7 +89,7 @@ class FrameReaderTest {
         ByteBuf rest = Objects.requireNonNull(reader.receiveBuffer());
         rest.writeZero(rest.writableBytes());
         reader.offer(rest);
-        assertThatThrownBy(reader::next).isInstanceOf(BadFrame.class).hasMessage("request too long for its kind");
+        assertThatThrownBy(reader::next).isInstanceOf(BadFrame.class).hasMessage("request too large for its API");
         reader.close();
         assertThat(budget.usedBytes()).isZero();
     }

@@ -72,7 +72,7 @@ class BadFramesTest {
 
     @Test
     void tlsAndHttpHaveTheirOwnLogLine() {
-        assertThat(BadFrame.size(0x16030102)).hasMessage("TLS hello on a plain listener");
+        assertThat(BadFrame.size(0x16030102)).hasMessage("TLS ClientHello on a plaintext listener");
         assertThat(BadFrame.size(0x47455420)).hasMessage("HTTP on a Kafka listener");
         assertThat(BadFrame.size(-1)).hasMessage("frame size out of range");
     }

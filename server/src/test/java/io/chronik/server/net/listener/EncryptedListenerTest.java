@@ -196,7 +196,7 @@ class EncryptedListenerTest {
     @Test
     void missingCertificateIsRefused() throws Exception {
         start("ssl.client.auth", "required");
-        assertRefused(client(null), "the peer showed no certificate");
+        assertRefused(client(null), "a client certificate is required");
     }
 
     @Test
@@ -219,20 +219,20 @@ class EncryptedListenerTest {
         start("ssl.client.auth", "required");
         assertRefused(
                 client(new TestCa(authority.name()).issue("CN=alice")),
-                "no authority known here has signed the certificate");
+                "the certificate is not signed by a trusted CA");
     }
 
     @Test
     void clientThatDoesNotTrustTheNodeIsNamed() throws Exception {
         start();
         RawClient stranger = new RawClient(new TestCa().connect(port(), null));
-        assertRefused(stranger, "the peer does not accept the certificate shown here");
+        assertRefused(stranger, "the peer rejected our certificate");
     }
 
     @Test
     void plainClientIsRefusedAtOnce() throws Exception {
         start();
-        assertRefused(new RawClient(server.listener.address()), "the client does not speak TLS");
+        assertRefused(new RawClient(server.listener.address()), "the client sent plaintext");
     }
 
     @Test
@@ -243,7 +243,7 @@ class EncryptedListenerTest {
                 NetworkSettings.defaults(),
                 ListenerSecurity.NONE,
                 TestServer.versions());
-        assertRefused(client(null), "TLS hello on a plain listener");
+        assertRefused(client(null), "TLS ClientHello on a plaintext listener");
     }
 
     @Test
@@ -252,7 +252,7 @@ class EncryptedListenerTest {
         start();
         RawClient silent = new RawClient(server.listener.address());
         assertThat(silent.closedByServer()).isTrue();
-        assertThat(refusals()).singleElement().asString().contains("no TLS hello in time");
+        assertThat(refusals()).singleElement().asString().contains("timed out waiting for the TLS ClientHello");
     }
 
     @Test
@@ -262,7 +262,7 @@ class EncryptedListenerTest {
         RawClient slow = new RawClient(server.listener.address());
         slow.send((byte) 0x16, (byte) 3, (byte) 1, (byte) 1, (byte) 0, (byte) 1);
         assertThat(slow.closedByServer()).isTrue();
-        assertThat(refusals()).singleElement().asString().contains("no TLS hello in time");
+        assertThat(refusals()).singleElement().asString().contains("timed out waiting for the TLS ClientHello");
     }
 
     @Test

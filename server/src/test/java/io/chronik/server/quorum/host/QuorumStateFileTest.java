@@ -96,7 +96,7 @@ class QuorumStateFileTest {
                     written = begun;
                 }
             } catch (UncheckedIOException powerCut) {
-                assertThat(powerCut).hasMessageContaining("can't write");
+                assertThat(powerCut).hasMessageContaining("cannot write");
             }
             disk.faults(SimulatedDisk.Faults.NONE);
             disk.powerCut(random);

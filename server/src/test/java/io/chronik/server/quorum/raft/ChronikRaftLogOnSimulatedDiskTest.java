@@ -121,9 +121,9 @@ class ChronikRaftLogOnSimulatedDiskTest extends RaftLogContract {
         });
 
         // When, then: nor when the disk seems to be well again
-        assertThatThrownBy(() -> log.endOffset()).hasMessageContaining("can't sync");
+        assertThatThrownBy(() -> log.endOffset()).hasMessageContaining("cannot sync");
         disk.faults(SimulatedDisk.Faults.NONE);
-        assertThatThrownBy(() -> log.endOffset()).hasMessageContaining("can't sync");
+        assertThatThrownBy(() -> log.endOffset()).hasMessageContaining("cannot sync");
         assertThatThrownBy(() -> log.appendAsLeader(batch(1, 1, "b"), 1)).isInstanceOf(RuntimeException.class);
         disk.kill();
         log = open();
