@@ -50,10 +50,6 @@ public record ImageDelta(
         return IntStream.range(0, count).boxed().toList();
     }
 
-    public boolean nothing() {
-        return topics.isEmpty() && nodes.isEmpty() && configs.isEmpty() && !security && !everything;
-    }
-
     /// Applies commands one after the other and notes what they touch. One thread.
     public static final class Builder {
         private final ClusterImage before;

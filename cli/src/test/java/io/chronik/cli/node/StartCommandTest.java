@@ -79,7 +79,7 @@ class StartCommandTest {
                 .load(environment);
 
         // Then
-        assertThat(config.rackName()).contains("r1");
+        assertThat(config.rack()).isEqualTo("r1");
         assertThat(config.topics().partitions()).isEqualTo(3);
         assertThat(overridden.topics().partitions()).isEqualTo(4);
     }

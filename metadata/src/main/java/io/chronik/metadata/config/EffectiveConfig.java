@@ -83,11 +83,6 @@ public final class EffectiveConfig {
         return value(new ConfigResource(ConfigResource.Type.TOPIC, name), setting);
     }
 
-    /// The value in force of a setting of the group `id`; empty when the setting has none.
-    public Optional<String> groupValue(String id, String setting) {
-        return value(new ConfigResource(ConfigResource.Type.GROUP, id), setting);
-    }
-
     /// The value in force of a setting of this node; empty when the setting has none.
     public Optional<String> nodeValue(String setting) {
         return catalog.find(ConfigResource.Type.BROKER, setting)

@@ -4,6 +4,7 @@ import static io.chronik.metadata.controller.Images.CATALOG;
 import static io.chronik.metadata.controller.Images.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.CommandCodec;
@@ -198,7 +199,7 @@ class ControllerPropertiesTest {
                             .setPartitions(List.of(new ReassignablePartition()
                                     .setPartitionIndex(partition)
                                     .setReplicas(target)))));
-            run(Cause.OTHER, AlterReassignments.decide(request, image));
+            run(Cause.OTHER, AlterReassignments.decide(request, image, MemoryLimits.NONE));
         }
 
         /// The leader, or somebody who is not, proposes some set, mostly with what it should know.

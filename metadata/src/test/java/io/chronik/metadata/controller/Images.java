@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller;
 
+import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
@@ -53,7 +54,7 @@ public final class Images {
         CreateTopicsRequestData request = new CreateTopicsRequestData().setValidateOnly(validateOnly);
         for (CreatableTopic topic : topics) request.topics().mustAdd(topic);
         return CreateTopics.decide(
-                request, image, SETTINGS, CATALOG, ids(image.topicsById().size()));
+                request, image, SETTINGS, CATALOG, ids(image.topicsById().size()), PartitionMutationQuota.NONE);
     }
 
     public static ClusterImage applied(ClusterImage image, Decision<?> decision) {

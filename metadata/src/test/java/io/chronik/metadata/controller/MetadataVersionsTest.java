@@ -65,7 +65,7 @@ class MetadataVersionsTest {
 
         // Then
         assertThat(error(early)).isEqualTo(Errors.INVALID_UPDATE_VERSION);
-        assertThat(early.reply().errorMessage()).contains("Node 2 knows level 1");
+        assertThat(early.reply().errorMessage()).contains("Node 2 supports only version 1");
         assertThat(early.commands()).isEmpty();
         assertThat(error(inTime)).isEqualTo(Errors.NONE);
         assertThat(MetadataVersions.finalized(applied(allAreNew, inTime))).isEqualTo((short) 2);
@@ -96,7 +96,7 @@ class MetadataVersionsTest {
         // Then
         assertThatThrownBy(() -> registered(raised, 2, Supported.FIRST_ONLY))
                 .isInstanceOf(UnsupportedVersionException.class)
-                .hasMessageContaining("level 2");
+                .hasMessageContaining("version 2");
         assertThat(registered(raised, 2, BOTH).node(2)).isPresent();
     }
 

@@ -55,15 +55,6 @@ public record ClusterConfig(
         return initialVoters.size() <= 1 && members.isEmpty();
     }
 
-    /// The lowest id: it founds the cluster when all the others have said that there is none.
-    public int founder() {
-        return sorted().firstKey();
-    }
-
-    private SortedMap<Integer, HostPort> sorted() {
-        return new TreeMap<>(initialVoters);
-    }
-
     public static ClusterConfig of(
             NodeSettings settings,
             Map<Integer, HostPort> initialVoters,

@@ -24,10 +24,6 @@ public record NodeConfig(
         notices = List.copyOf(notices);
     }
 
-    public Optional<String> rackName() {
-        return Optional.ofNullable(rack);
-    }
-
     /// The cluster that the data directory must belong to, when the operator named one.
     public Optional<String> expectedClusterId() {
         return Optional.ofNullable(clusterId);

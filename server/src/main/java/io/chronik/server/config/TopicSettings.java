@@ -41,14 +41,6 @@ public final class TopicSettings {
         return number("min.insync.replicas");
     }
 
-    public boolean uncleanLeaderElection() {
-        return Boolean.parseBoolean(text("unclean.leader.election.enable"));
-    }
-
-    public int maxMessageBytes() {
-        return number("max.message.bytes");
-    }
-
     private LogSettings logSettings() {
         List<String> policy = ListValue.elements(text("cleanup.policy"));
         return new LogSettings(

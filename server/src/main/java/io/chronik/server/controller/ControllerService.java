@@ -181,16 +181,6 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                 .toCompletableFuture();
     }
 
-    /// Registers this process as the node, which is alone in its cluster and lives at once; its epoch is the answer.
-    /// Partitions that it leads begin a new leader epoch. Called once, when the listeners' addresses are known.
-    public CompletableFuture<Long> registerNode(
-            List<NodeImage.Endpoint> endpoints, @Nullable String rack, Uuid directoryId) {
-        NodeRegistration process = new NodeRegistration(
-                identity.nodeId(), directoryId, Uuid.randomUuid(), endpoints, rack, NodeRegistration.UNKNOWN);
-        return decide(newest -> new NodeLifecycle(newest, settings, catalog).registerAlone(process))
-                .thenApply(NodeLifecycle.Registered::epoch);
-    }
-
     // ---- What nodes ask of the controller, on the internal listener ----
 
     /// A process of a node starts. It is fenced until its heartbeats say that it has the metadata.

@@ -112,10 +112,6 @@ public final class NodeLiveness {
         session.deadlineMs = Math.min(session.deadlineMs, nowMs + times.graceMs());
     }
 
-    public void onRemoved(int node) {
-        sessions.remove(node);
-    }
-
     /// The registrations whose time is up; each is named once. Called when [due][#nextDueMs] says so, or late.
     public List<Expired> expired(long nowMs) {
         long lateMs = nowMs - dueMs;

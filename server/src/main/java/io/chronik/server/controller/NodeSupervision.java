@@ -158,13 +158,16 @@ final class NodeSupervision {
             LOG.atInfo().addKeyValue("node", node.id()).log("node began a controlled shutdown; its partitions get new leaders and it leaves their ISRs");
             return Optional.of(newest -> membership(newest).beginShutdown(node.id(), node.epoch()));
         }
-        return beat.wantFence() ? Optional.of(fence(node)) : Optional.empty();
+        if (!beat.wantFence()) return Optional.empty();
+        aboutNode(node.id()).addKeyValue("node", node.id()).log("node fenced: it asked to be, because its replicas are not open");
+        return Optional.of(fence(node));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenShuttingDown(
             NodeImage node, BrokerHeartbeatRequestData beat) {
         if (!beat.wantShutDown() || !mayStop(node)) return Optional.empty();
         shutdownIndexes.remove(node.id());
+        aboutNode(node.id()).addKeyValue("node", node.id()).log("node fenced: its controlled shutdown is complete");
         return Optional.of(fence(node));
     }
 

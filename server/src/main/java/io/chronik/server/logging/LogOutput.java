@@ -12,16 +12,12 @@ final class LogOutput extends AppenderBase<ILoggingEvent> {
 
     private final PrintStream target;
     private final StringBuilder line = new StringBuilder(512);
-    private LineFormat format;
+    private final LineFormat format;
 
     LogOutput(PrintStream target, LogFormat format) {
         this.target = target;
         this.format = format.line();
         setName(NAME);
-    }
-
-    synchronized void use(LogFormat next) {
-        format = next.line();
     }
 
     @Override

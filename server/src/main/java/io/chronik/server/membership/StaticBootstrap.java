@@ -35,11 +35,7 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
         record NoResponse() implements PeerState {}
 
         /// Another that looks for its cluster. `candidacy` is its [DynamicQuorum#candidacy].
-        record Discovering(BootstrapNode node, int candidacy) implements PeerState {
-            public Discovering(BootstrapNode node) {
-                this(node, DynamicQuorum.OTHER_RULE);
-            }
-        }
+        record Discovering(BootstrapNode node, int candidacy) implements PeerState {}
 
         record Member(String clusterId) implements PeerState {}
     }
@@ -61,11 +57,6 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
                 missing = List.copyOf(missing);
             }
         }
-    }
-
-    /// Whether there is nobody to ask.
-    public boolean alone() {
-        return targets().isEmpty();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.chronik.security.sasl;
 
+import io.chronik.server.net.tls.Encryption;
 import io.chronik.security.api.SaslHandlers;
 import io.chronik.security.sasl.SaslMechanism.Callbacks;
 import io.chronik.server.api.ApiVersionsHandler;
@@ -104,7 +105,7 @@ final class TestSaslServer implements AutoCloseable {
         listener = network.listen(
                 "SASL_PLAINTEXT",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new ListenerSecurity(SecurityProtocol.SASL_PLAINTEXT, login),
+                new ListenerSecurity(SecurityProtocol.SASL_PLAINTEXT, Encryption.NONE, login),
                 apis.build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0)));
     }
 

@@ -492,12 +492,13 @@ class ControllerServiceTest {
     }
 
     @Test
-    void theNodeThatIsAloneRegistersAndLives() {
+    void aSingleNodeRegistersAndIsUnfencedByItsHeartbeat() {
         // Given
         lead();
 
         // When
-        long epoch = ok(controller.registerNode(List.of(), null, disk(1)));
+        long epoch = register(1);
+        beat(1, image.current().appliedIndex());
 
         // Then
         assertThat(state(1)).isEqualTo(NodeImage.State.ACTIVE);

@@ -2,6 +2,7 @@ package io.chronik.server.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.controller.ControllerSettings;
@@ -81,9 +82,14 @@ class FailedDecisionsTest {
     private void lead() {
         controller.onLeader(1, log.elect(1));
         time.settle();
-        var registered = controller.registerNode(List.of(), null, new Uuid(100, 1));
+        var registered = controller.registerBroker(new BrokerRegistrationRequestData().setBrokerId(1).setClusterId(controller.clusterId())
+                .setIncarnationId(new Uuid(1, 1)).setLogDirs(List.of(new Uuid(100, 1))));
         time.settle();
         assertThat(registered).isCompleted();
+        var heartbeat = controller.brokerHeartbeat(new BrokerHeartbeatRequestData().setBrokerId(1).setBrokerEpoch(registered.join().brokerEpoch())
+                .setCurrentMetadataOffset(controller.image().appliedIndex()), 1);
+        time.settle();
+        assertThat(heartbeat).isCompletedWithValueMatching(response -> !response.isFenced());
     }
 
     @ParameterizedTest

@@ -121,7 +121,7 @@ class ForwardingMetadataTest {
         publish();
         replicasOpen.complete(null);
         assertThat(answer).isCompleted();
-        assertThat(decidedHere).containsExactly("ask");
+        assertThat(decidedHere).containsExactly("submit");
     }
 
     @Test

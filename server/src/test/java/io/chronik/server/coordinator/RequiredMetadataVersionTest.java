@@ -36,7 +36,7 @@ class RequiredMetadataVersionTest {
         // Then
         assertThat(CoordinatorRequest.causeOf(refusal))
                 .isInstanceOf(CoordinatorNotAvailableException.class)
-                .hasMessageContaining("Node 1 knows level 1");
+                .hasMessageContaining("Node 1 supports only version 1");
         assertThat(level.isInForce()).isFalse();
     }
 

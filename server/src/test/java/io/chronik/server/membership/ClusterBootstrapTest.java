@@ -3,6 +3,7 @@ package io.chronik.server.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.server.config.DynamicQuorum;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.Action;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
@@ -123,7 +124,7 @@ class ClusterBootstrapTest {
 
         // Then
         assertThat(ClusterDiscovery.read(looking))
-                .isEqualTo(new PeerState.Discovering(new BootstrapNode(7, DIRECTORY, address(7))));
+                .isEqualTo(new PeerState.Discovering(new BootstrapNode(7, DIRECTORY, address(7)), DynamicQuorum.OTHER_RULE));
         assertThat(ClusterDiscovery.read(looking.duplicate().setClusterId("c"))).isEqualTo(new PeerState.Member("c"));
         assertThat(ClusterDiscovery.read(new DescribeClusterResponseData().setErrorCode((short) 35)))
                 .isEqualTo(new PeerState.NoResponse());

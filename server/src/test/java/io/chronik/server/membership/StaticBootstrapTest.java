@@ -3,6 +3,7 @@ package io.chronik.server.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.server.config.DynamicQuorum;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.Action;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
@@ -26,9 +27,9 @@ class StaticBootstrapTest {
         StaticBootstrap onlyInItsList = new StaticBootstrap(1, new TreeMap<>(Map.of(1, at(1))), List.of());
 
         // Then
-        assertThat(alone.alone()).isTrue();
+        assertThat(alone.targets()).isEmpty();
         assertThat(alone.next(Map.of())).isEqualTo(new Action.Bootstrap(List.of()));
-        assertThat(onlyInItsList.alone()).isTrue();
+        assertThat(onlyInItsList.targets()).isEmpty();
         assertThat(onlyInItsList.next(Map.of())).isEqualTo(new Action.Bootstrap(List.of()));
     }
 
@@ -102,7 +103,7 @@ class StaticBootstrapTest {
     }
 
     private static PeerState.Discovering looking(int id) {
-        return new PeerState.Discovering(fresh(id));
+        return new PeerState.Discovering(fresh(id), DynamicQuorum.OTHER_RULE);
     }
 
     private static BootstrapNode fresh(int id) {

@@ -50,7 +50,8 @@ class AppliedImageTest {
         // Then
         assertThat(told).extracting(delta -> delta.after().appliedIndex()).containsExactly(-1L, 0L, 3L, 4L);
         assertThat(told.get(1).before()).isEqualTo(ClusterImage.EMPTY);
-        assertThat(told.get(2).nothing()).isTrue();
+        assertThat(told.get(2).topics()).isEmpty();
+        assertThat(told.get(2).nodes()).isEmpty();
         assertThat(told.get(3).before()).isEqualTo(told.get(2).after());
         assertThat(told.get(3).topics()).containsExactly(TOPIC);
     }

@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.apache.kafka.common.Uuid;
+import org.awaitility.Awaitility;
+import java.time.Duration;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.message.BrokerRegistrationRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.NodeImage;
@@ -233,7 +239,7 @@ class MetadataQuorumTest {
         MetadataDirectory directory = new MetadataDirectory(dataDir);
 
         // Then
-        assertThatThrownBy(() -> directory.open(2, "another", SETTINGS))
+        assertThatThrownBy(() -> directory.identity(2))
                 .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("belongs to node 1, not to node 2");
         assertThat(tree(dataDir)).isEqualTo(before);
@@ -275,7 +281,7 @@ class MetadataQuorumTest {
         Node(Path dataDir, RaftSettings settings) {
             MetadataDirectory directory = new MetadataDirectory(dataDir);
             quorum = MetadataQuorum.start(
-                    directory.open(1, "a-cluster", settings),
+                    directory.identity(1).orElseGet(() -> directory.bootstrap(1, "a-cluster", settings, List.of())),
                     directory,
                     settings,
                     ControllerSettings.defaults(),
@@ -298,13 +304,18 @@ class MetadataQuorumTest {
             return image.partitions().get(partition);
         }
 
+        /// Registers a new process, and sends heartbeats until the node is unfenced.
         long register() {
-            return controller()
-                    .registerNode(
-                            List.of(new NodeImage.Endpoint("PLAINTEXT", "PLAINTEXT", "127.0.0.1", 9092)),
-                            null,
-                            quorum.identity().directoryId())
-                    .join();
+            BrokerRegistrationRequestData registration = new BrokerRegistrationRequestData().setBrokerId(1).setClusterId(controller().clusterId())
+                    .setIncarnationId(Uuid.randomUuid()).setLogDirs(List.of(quorum.identity().directoryId()));
+            long epoch = controller().registerBroker(registration).join().brokerEpoch();
+            Awaitility.await().pollDelay(Duration.ZERO).until(() -> !heartbeat(epoch).isFenced());
+            return epoch;
+        }
+
+        private BrokerHeartbeatResponseData heartbeat(long epoch) {
+            BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData().setBrokerId(1).setBrokerEpoch(epoch).setCurrentMetadataOffset(image().appliedIndex());
+            return controller().brokerHeartbeat(heartbeat, 1).join();
         }
 
         Node afterRegistration() {

@@ -53,10 +53,6 @@ public final class FeatureUpdates {
         return range == null ? 0 : range.inForce();
     }
 
-    public static Decision<UpdateFeaturesResponseData> decide(UpdateFeaturesRequestData request, ClusterImage image) {
-        return decide(request, image, MetadataVersions.OF_THIS_RELEASE);
-    }
-
     /// `levels`: those that this node can write.
     public static Decision<UpdateFeaturesResponseData> decide(
             UpdateFeaturesRequestData request, ClusterImage image, MetadataVersions levels) {

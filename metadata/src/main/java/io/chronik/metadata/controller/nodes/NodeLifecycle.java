@@ -85,7 +85,7 @@ public final class NodeLifecycle {
                         "Node " + process.nodeId() + " is already registered and alive with a different data directory.");
             }
         }
-        return register(process, NodeImage.State.FENCED, (elections, nodeId) -> elections.onRegistered(nodeId, heard));
+        return registerFenced(process, heard);
     }
 
     private void checkLevel(NodeRegistration process) {
@@ -95,12 +95,7 @@ public final class NodeLifecycle {
                 + "; the release of node " + process.nodeId() + " supports only " + process.metadataVersions() + ".");
     }
 
-    /// A process of the node that is alone in the cluster starts. It has the metadata and lives at once.
-    public Decision<Registered> registerAlone(NodeRegistration process) {
-        return register(process, NodeImage.State.ACTIVE, PartitionElections::onNewProcess);
-    }
-
-    private Decision<Registered> register(NodeRegistration process, NodeImage.State state, ElectionRule whenSameDisk) {
+    private Decision<Registered> registerFenced(NodeRegistration process, IntPredicate heard) {
         Optional<NodeImage> before = image.node(process.nodeId());
         long epoch = Math.max(image.appliedIndex(), before.map(NodeImage::epoch).orElse(0L)) + 1;
         boolean lostData = before.isPresent() && !isSameDisk(before.get(), process);
@@ -111,11 +106,11 @@ public final class NodeLifecycle {
                 process.incarnationId(),
                 process.endpoints(),
                 process.rack(),
-                state,
+                NodeImage.State.FENCED,
                 before.map(NodeImage::draining).orElse(false),
                 lostData ? 0 : before.map(NodeImage::reportedIndex).orElse(0L),
                 process.metadataVersions());
-        ElectionRule rule = lostData ? PartitionElections::onNewDisk : whenSameDisk;
+        ElectionRule rule = lostData ? PartitionElections::onNewDisk : (elections, nodeId) -> elections.onRegistered(nodeId, heard);
         List<Command> commands = new ArrayList<>(founding(process));
         commands.addAll(withElections(new Command.AddNode(node), rule, process.nodeId()));
         return new Decision<>(commands, new Registered(epoch, lostData));

@@ -41,11 +41,6 @@ public final class AlterReassignments {
         this.mayLead = new PartitionElections(image, _ -> false)::mayLead;
     }
 
-    public static Decision<AlterPartitionReassignmentsResponseData> decide(
-            AlterPartitionReassignmentsRequestData request, ClusterImage image) {
-        return decide(request, image, MemoryLimits.NONE);
-    }
-
     /// The same, within the memory limit of the nodes that get replicas.
     public static Decision<AlterPartitionReassignmentsResponseData> decide(
             AlterPartitionReassignmentsRequestData request, ClusterImage image, MemoryLimits memory) {

@@ -21,7 +21,6 @@ public final class PartitionElections {
     /// What happens to the ISR and to the leader's term.
     private record Event(int node, Isr isr, boolean newProcess) {
         enum Isr {
-            KEPT,
             /// Without those that do not live, where the node leads now.
             OF_THE_LIVING,
             /// Without the node, where another in-sync replica may lead. Where none may, all stay: nothing is
@@ -59,11 +58,6 @@ public final class PartitionElections {
     /// The node lives, and what it has on its disk counts again.
     public List<Command> onUnfenced(int node) {
         return after(new Event(node, Event.Isr.OF_THE_LIVING, false));
-    }
-
-    /// Another process of the node took the place of the one before, which is gone, without a time in between.
-    public List<Command> onNewProcess(int node) {
-        return after(new Event(node, Event.Isr.KEPT, true));
     }
 
     /// The node has lost its data, wherever it is in the ISR.
@@ -158,7 +152,7 @@ public final class PartitionElections {
     private List<Integer> isr(Event event, PartitionImage before, IntPredicate heard) {
         List<Integer> others = without(event.node(), before.isr());
         return switch (event.isr()) {
-            case KEPT, OF_THE_LIVING -> before.isr();
+            case OF_THE_LIVING -> before.isr();
             case LEFT -> others;
             case LEFT_TO_OTHERS ->
                 others.stream().anyMatch(other -> goesOn(other, before) && heard.test(other)) ? others : before.isr();

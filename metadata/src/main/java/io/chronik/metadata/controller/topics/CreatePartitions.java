@@ -41,12 +41,6 @@ public final class CreatePartitions {
         this.quota = quota;
     }
 
-    /// @throws PolicyViolationException when the topics would grow by too many partitions together
-    public static Decision<CreatePartitionsResponseData> decide(
-            CreatePartitionsRequestData request, ClusterImage image) {
-        return decide(request, image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
-    }
-
     /// The same, within the client's quota and the memory limit.
     public static Decision<CreatePartitionsResponseData> decide(
             CreatePartitionsRequestData request,

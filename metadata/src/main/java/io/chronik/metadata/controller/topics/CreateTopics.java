@@ -79,18 +79,6 @@ public final class CreateTopics {
         this.namesByCollision = new HashMap<>();
     }
 
-    /// Places follow from the new topics' `ids`. A topic that the same request has made before counts as made.
-    ///
-    /// @throws PolicyViolationException when there would be too many partitions in all
-    public static Decision<CreateTopicsResponseData> decide(
-            CreateTopicsRequestData request,
-            ClusterImage image,
-            ControllerSettings settings,
-            ConfigCatalog catalog,
-            TopicIds ids) {
-        return decide(request, image, settings, catalog, ids, PartitionMutationQuota.NONE);
-    }
-
     /// The same, for somebody who may not make as many partitions as he likes.
     public static Decision<CreateTopicsResponseData> decide(
             CreateTopicsRequestData request,

@@ -35,11 +35,6 @@ public final class DeleteTopics {
         this.quota = quota;
     }
 
-    public static Decision<DeleteTopicsResponseData> decide(
-            DeleteTopicsRequestData request, ClusterImage image, ControllerSettings settings) {
-        return decide(request, image, settings, PartitionMutationQuota.NONE);
-    }
-
     /// The same, for somebody who may not remove as many partitions as he likes.
     public static Decision<DeleteTopicsResponseData> decide(
             DeleteTopicsRequestData request,

@@ -2,6 +2,7 @@ package io.chronik.metadata.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
@@ -37,7 +38,7 @@ class FeatureUpdatesTest {
     void everyUpdateHasItsAnswer(String feature, short level, UpgradeType type, Errors expected, short after) {
         // When
         Decision<UpdateFeaturesResponseData> decision =
-                FeatureUpdates.decide(request(feature, level, type), ClusterImage.EMPTY);
+                FeatureUpdates.decide(request(feature, level, type), ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
 
         // Then
         assertThat(Errors.forCode(decision.reply().errorCode())).isEqualTo(expected);
@@ -55,7 +56,7 @@ class FeatureUpdatesTest {
                 .add(new FeatureUpdateKey().setFeature("moon.version").setMaxVersionLevel((short) 1));
 
         // When
-        Decision<UpdateFeaturesResponseData> decision = FeatureUpdates.decide(request, ClusterImage.EMPTY);
+        Decision<UpdateFeaturesResponseData> decision = FeatureUpdates.decide(request, ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
 
         // Then
         assertThat(decision.commands()).isEmpty();
@@ -67,7 +68,7 @@ class FeatureUpdatesTest {
         // When
         Decision<UpdateFeaturesResponseData> decision = FeatureUpdates.decide(
                 request("group.version", (short) 0, UpgradeType.SAFE_DOWNGRADE).setValidateOnly(true),
-                ClusterImage.EMPTY);
+                ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
 
         // Then
         assertThat(decision.commands()).isEmpty();

@@ -9,6 +9,7 @@ import static io.chronik.metadata.controller.Images.withTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Stream;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
@@ -42,7 +43,7 @@ class NodeLifecycleTest {
         ClusterImage image = withTopic(nodes(1), "orders", 2, 1);
 
         // When
-        Decision<Registered> decision = register(image, 1, disk(1));
+        Decision<Registered> decision = restart(image, 1, disk(1));
 
         // Then
         ClusterImage after = applied(image, decision);
@@ -50,19 +51,19 @@ class NodeLifecycleTest {
                 .isGreaterThan(image.node(1).orElseThrow().epoch());
         assertThat(after.node(1).orElseThrow().epoch())
                 .isEqualTo(decision.reply().epoch());
-        assertThat(after.topic("orders").orElseThrow().partitions()).containsOnly(state(List.of(1), 1, 1, 1));
+        assertThat(after.topic("orders").orElseThrow().partitions()).containsOnly(state(List.of(1), 1, 2, 2));
     }
 
     @Test
     void everyRegistrationHasALargerEpochEvenAfterTheNodeWasRemoved() {
         // Given
         ClusterImage image = nodes(1);
-        Decision<Registered> first = register(image, 1, disk(1));
+        Decision<Registered> first = restart(image, 1, disk(1));
         ClusterImage removed = applied(image, first)
                 .apply(new Command.RemoveNode(1, first.reply().epoch()));
 
         // When
-        Decision<Registered> second = register(removed, 1, disk(1));
+        Decision<Registered> second = restart(removed, 1, disk(1));
 
         // Then
         assertThat(second.reply().epoch()).isGreaterThan(first.reply().epoch());
@@ -74,7 +75,7 @@ class NodeLifecycleTest {
         ClusterImage image = withTopic(nodes(3), "orders", 3, 3);
 
         // When
-        ClusterImage after = applied(image, register(image, 1, ANOTHER_DISK));
+        ClusterImage after = applied(image, restart(image, 1, ANOTHER_DISK));
 
         // Then
         assertThat(after.topic("orders").orElseThrow().partitions()).allSatisfy(partition -> {
@@ -90,11 +91,11 @@ class NodeLifecycleTest {
         ClusterImage image = withTopic(nodes(1), "orders", 1, 1);
 
         // When
-        ClusterImage after = applied(image, register(image, 1, ANOTHER_DISK));
-        ClusterImage afterAnotherStart = applied(after, register(after, 1, ANOTHER_DISK));
+        ClusterImage after = applied(image, restart(image, 1, ANOTHER_DISK));
+        ClusterImage afterAnotherStart = applied(after, restart(after, 1, ANOTHER_DISK));
 
         // Then
-        assertThat(partition(after)).isEqualTo(state(List.of(), PartitionImage.NO_LEADER, 1, 1));
+        assertThat(partition(after)).isEqualTo(state(List.of(), PartitionImage.NO_LEADER, 1, 2));
         assertThat(partition(afterAnotherStart)).isEqualTo(partition(after));
     }
 
@@ -102,7 +103,7 @@ class NodeLifecycleTest {
     void anOperatorMayAllowAnUncleanElection() {
         // Given
         ClusterImage image = withTopic(nodes(1), "orders", 1, 1);
-        ClusterImage lost = applied(image, register(image, 1, ANOTHER_DISK));
+        ClusterImage lost = applied(image, restart(image, 1, ANOTHER_DISK));
         AlterConfigsResource resource = new AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.TOPIC.id())
                 .setResourceName("orders");
@@ -118,7 +119,7 @@ class NodeLifecycleTest {
                 applied(lost, AlterConfigs.decide(AlterConfigs.INCREMENTAL, request, lost, SETTINGS, CATALOG));
 
         // Then
-        assertThat(partition(after)).isEqualTo(unclean(2, 2));
+        assertThat(partition(after)).isEqualTo(unclean(2, 3));
     }
 
     @Test
@@ -131,10 +132,10 @@ class NodeLifecycleTest {
                         List.of()));
 
         // When
-        ClusterImage after = applied(image, register(image, 1, ANOTHER_DISK));
+        ClusterImage after = applied(image, restart(image, 1, ANOTHER_DISK));
 
         // Then
-        assertThat(partition(after)).isEqualTo(unclean(1, 1));
+        assertThat(partition(after)).isEqualTo(unclean(2, 3));
     }
 
     @Test
@@ -490,9 +491,17 @@ class NodeLifecycleTest {
         assertThat(membership(after).overdue()).isEmpty();
     }
 
-    /// As a node that is alone.
-    private static Decision<Registered> register(ClusterImage image, int nodeId, Uuid directoryId) {
-        return membership(image).registerAlone(process(nodeId, directoryId, 1));
+    /// Everything that a restart commits: the old process is fenced, and the new one registers and is unfenced.
+    private static Decision<Registered> restart(ClusterImage image, int nodeId, Uuid directoryId) {
+        long oldEpoch = image.node(nodeId).map(NodeImage::epoch).orElse(0L);
+        Decision<Boolean> fence = membership(image).fence(nodeId, oldEpoch);
+        ClusterImage fenced = applied(image, fence);
+        Decision<Registered> registration =
+                membership(fenced).register(process(nodeId, directoryId, (int) oldEpoch + 1), NodeLifecycleTest::known);
+        Decision<Boolean> unfence = membership(applied(fenced, registration)).unfence(nodeId, registration.reply().epoch());
+        return new Decision<>(
+                Stream.of(fence, registration, unfence).flatMap(step -> step.commands().stream()).toList(),
+                registration.reply());
     }
 
     private static NodeRegistration process(int nodeId, Uuid directoryId, int incarnation) {

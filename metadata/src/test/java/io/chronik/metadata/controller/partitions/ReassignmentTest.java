@@ -4,6 +4,7 @@ import static io.chronik.metadata.controller.Images.applied;
 import static io.chronik.metadata.controller.Images.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
@@ -161,7 +162,7 @@ class ReassignmentTest {
     void unknownPartitionsAreNamed(String topic, int partition) {
         // When
         Decision<AlterPartitionReassignmentsResponseData> decision =
-                AlterReassignments.decide(request(topic, partition, List.of(3, 4)), image);
+                AlterReassignments.decide(request(topic, partition, List.of(3, 4)), image, MemoryLimits.NONE);
 
         // Then
         assertThat(error(decision)).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -226,7 +227,7 @@ class ReassignmentTest {
     private static Decision<AlterPartitionReassignmentsResponseData> decide(
             ClusterImage image, boolean mayChangeFactor, @Nullable List<Integer> target) {
         return AlterReassignments.decide(
-                request("orders", 0, target).setAllowReplicationFactorChange(mayChangeFactor), image);
+                request("orders", 0, target).setAllowReplicationFactorChange(mayChangeFactor), image, MemoryLimits.NONE);
     }
 
     private static AlterPartitionReassignmentsRequestData request(

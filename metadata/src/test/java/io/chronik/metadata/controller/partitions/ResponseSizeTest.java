@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.partitions;
 import static io.chronik.metadata.controller.Images.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.memory.MemoryLimits;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
@@ -43,7 +44,7 @@ class ResponseSizeTest {
                 .toList();
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData()
                 .setTopics(List.of(new ReassignableTopic().setName(LONG_NAME).setPartitions(partitions)));
-        var answer = AlterReassignments.decide(request, nodes(1)).reply();
+        var answer = AlterReassignments.decide(request, nodes(1), MemoryLimits.NONE).reply();
         assertThat(sizeBytes(answer, 1)).isLessThan(LONG_NAME.length() + 100 * PARTITIONS);
     }
 }

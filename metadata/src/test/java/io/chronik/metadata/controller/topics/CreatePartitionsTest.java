@@ -6,6 +6,7 @@ import static io.chronik.metadata.controller.Images.withTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.Decision;
 import java.util.List;
@@ -26,7 +27,7 @@ class CreatePartitionsTest {
     @Test
     void aTopicGrowsAndKeepsWhatItHas() {
         // When
-        ClusterImage after = applied(image, CreatePartitions.decide(request(topic("orders", 5)), image));
+        ClusterImage after = applied(image, CreatePartitions.decide(request(topic("orders", 5)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE));
 
         // Then
         assertThat(after.topic("orders").orElseThrow().partitions())
@@ -41,7 +42,7 @@ class CreatePartitionsTest {
     void validateOnlyChangesNothing() {
         // When
         Decision<CreatePartitionsResponseData> decision =
-                CreatePartitions.decide(request(topic("orders", 5)).setValidateOnly(true), image);
+                CreatePartitions.decide(request(topic("orders", 5)).setValidateOnly(true), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
 
         // Then
         assertThat(error(decision)).isEqualTo(Errors.NONE);
@@ -57,7 +58,7 @@ class CreatePartitionsTest {
     })
     void otherCountsAreRefused(String name, int count, Errors expected) {
         // When
-        Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(request(topic(name, count)), image);
+        Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(request(topic(name, count)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
 
         // Then
         assertThat(error(decision)).isEqualTo(expected);
@@ -71,11 +72,11 @@ class CreatePartitionsTest {
         CreatePartitionsRequestData more = request(topic("orders", 3 + CreateTopics.MAX_PARTITIONS_PER_REQUEST));
 
         // When
-        Errors taken = error(CreatePartitions.decide(most, image));
+        Errors taken = error(CreatePartitions.decide(most, image, PartitionMutationQuota.NONE, MemoryLimits.NONE));
 
         // Then
         assertThat(taken).isEqualTo(Errors.NONE);
-        assertThatThrownBy(() -> CreatePartitions.decide(more, image)).isInstanceOf(PolicyViolationException.class);
+        assertThatThrownBy(() -> CreatePartitions.decide(more, image, PartitionMutationQuota.NONE, MemoryLimits.NONE)).isInstanceOf(PolicyViolationException.class);
     }
 
     /// A group, or a transactional id, is found by its hash and the number of partitions.
@@ -87,7 +88,7 @@ class CreatePartitionsTest {
 
         // When
         Decision<CreatePartitionsResponseData> decision =
-                CreatePartitions.decide(request(topic(name, 51)), coordinated);
+                CreatePartitions.decide(request(topic(name, 51)), coordinated, PartitionMutationQuota.NONE, MemoryLimits.NONE);
 
         // Then
         assertThat(error(decision)).isEqualTo(Errors.INVALID_PARTITIONS);
@@ -97,11 +98,11 @@ class CreatePartitionsTest {
     void assignmentsAreTakenOrRefused() {
         // When
         Decision<CreatePartitionsResponseData> taken =
-                CreatePartitions.decide(request(assigned(topic("orders", 3), List.of(3, 1))), image);
+                CreatePartitions.decide(request(assigned(topic("orders", 3), List.of(3, 1))), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
         Decision<CreatePartitionsResponseData> tooFew =
-                CreatePartitions.decide(request(assigned(topic("orders", 4), List.of(3, 1))), image);
+                CreatePartitions.decide(request(assigned(topic("orders", 4), List.of(3, 1))), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
         Decision<CreatePartitionsResponseData> uneven =
-                CreatePartitions.decide(request(assigned(topic("orders", 3), List.of(3))), image);
+                CreatePartitions.decide(request(assigned(topic("orders", 3), List.of(3))), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
 
         // Then
         assertThat(applied(image, taken)

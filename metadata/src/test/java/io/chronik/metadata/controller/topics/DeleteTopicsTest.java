@@ -29,7 +29,7 @@ class DeleteTopicsTest {
         DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTopicNames(List.of("orders", "nobody"));
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS);
+        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -43,7 +43,7 @@ class DeleteTopicsTest {
         DeleteTopicsRequestData request = request(byId(orders), byId(new Uuid(99, 99)));
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS);
+        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_ID);
@@ -60,7 +60,7 @@ class DeleteTopicsTest {
                 byName("payments"));
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS);
+        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).hasSize(3).containsOnly(Errors.INVALID_REQUEST);
@@ -71,7 +71,7 @@ class DeleteTopicsTest {
     void aTopicNamedAndGivenByIdGoesOnce() {
         // When
         Decision<DeleteTopicsResponseData> decision =
-                DeleteTopics.decide(request(byName("orders"), byId(orders)), image, SETTINGS);
+                DeleteTopics.decide(request(byName("orders"), byId(orders)), image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.INVALID_REQUEST);
@@ -84,7 +84,7 @@ class DeleteTopicsTest {
         ControllerSettings disabled = new ControllerSettings(1, 1, false, Map.of());
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request(byName("orders")), image, disabled);
+        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request(byName("orders")), image, disabled, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.TOPIC_DELETION_DISABLED);

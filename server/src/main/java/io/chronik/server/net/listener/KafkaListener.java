@@ -38,11 +38,9 @@ public final class KafkaListener {
     /// The name of the last handler of a connection.
     private static final String REQUESTS = "requests";
 
-    private final String name;
     private final Channel server;
 
-    private KafkaListener(String name, Channel server) {
-        this.name = name;
+    private KafkaListener(Channel server) {
         this.server = server;
     }
 
@@ -74,7 +72,7 @@ public final class KafkaListener {
                 .addKeyValue("listener", name)
                 .addKeyValue("address", server.localAddress())
                 .log("listening");
-        return new KafkaListener(name, server);
+        return new KafkaListener(server);
     }
 
     private static void open(
@@ -162,10 +160,6 @@ public final class KafkaListener {
             };
             var _ = channel.eventLoop().schedule(end, answer.waitMs(), MILLISECONDS);
         }
-    }
-
-    public String name() {
-        return name;
     }
 
     /// The address it has, with the port chosen when port 0 was asked for.

@@ -24,17 +24,4 @@ public record ListenerSecurity(
     public ListenerSecurity(SecurityProtocol protocol, Encryption encryption, ConnectionAuthenticator login) {
         this(protocol, encryption, login, ConnectionAdmission.ANYBODY);
     }
-
-    /// Without TLS.
-    public ListenerSecurity(SecurityProtocol protocol, ConnectionAuthenticator login) {
-        this(protocol, Encryption.NONE, login);
-    }
-
-    public ListenerSecurity withAuthenticator(ConnectionAuthenticator before) {
-        return new ListenerSecurity(protocol, encryption, before, admission);
-    }
-
-    public ListenerSecurity withAdmission(ConnectionAdmission before) {
-        return new ListenerSecurity(protocol, encryption, authenticator, before);
-    }
 }

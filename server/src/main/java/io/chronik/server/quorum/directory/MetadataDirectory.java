@@ -92,13 +92,6 @@ public final class MetadataDirectory {
         }
     }
 
-    /// The node's identity; on the first start it becomes the only member of the new cluster `clusterIdWhenNew`.
-    ///
-    /// @throws UnusableDataDirectory when the directory is another node's, or part of it is missing
-    public NodeIdentity open(int nodeId, String clusterIdWhenNew, RaftSettings settings) {
-        return identity(nodeId).orElseGet(() -> bootstrap(nodeId, clusterIdWhenNew, settings, List.of()));
-    }
-
     /// Makes the node the first member of the new cluster `clusterId`, in which `others` vote too. The directory is
     /// new.
     public synchronized NodeIdentity bootstrap(

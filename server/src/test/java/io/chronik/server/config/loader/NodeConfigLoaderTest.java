@@ -57,7 +57,7 @@ class NodeConfigLoaderTest {
 
         // Then
         assertThat(config.topics().partitions()).isEqualTo(4);
-        assertThat(config.rackName()).contains("b");
+        assertThat(config.rack()).isEqualTo("b");
         assertThat(config.nodeId()).isEqualTo(7);
         assertThat(config.settings().set())
                 .containsEntry("log.retention.hours", "3")

@@ -39,7 +39,6 @@ class ClusterConfigParserTest {
     void threeFoundersAreReadAndTheLowestFounds() {
         NodeConfig config = load(THREE, "node.id=2", "chronik.internal.listener=127.0.0.1:9193");
         assertThat(config.cluster().bootstrapsAlone()).isFalse();
-        assertThat(config.cluster().founder()).isEqualTo(1);
         assertThat(config.cluster().initialVoters().keySet()).containsExactly(1, 2, 3);
         assertThat(config.listeners().internal().advertised()).isEqualTo(new HostPort("127.0.0.1", 9193));
     }

@@ -3,6 +3,9 @@ package io.chronik.server.net.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.server.net.ConnectionAuthenticator;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.ConnectionAdmission;
@@ -125,7 +128,7 @@ class ListenersTest {
         try (TestServer server = new TestServer(
                 EventLoops.start(1),
                 NetworkSettings.defaults(),
-                ListenerSecurity.NONE.withAdmission(slow),
+                new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, ConnectionAuthenticator.NONE, slow),
                 TestServer.versions())) {
             long beginNs = System.nanoTime();
             for (int i = 0; i < 4; i++) {

@@ -2,6 +2,8 @@ package io.chronik.server.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import io.chronik.server.net.tls.Encryption;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
@@ -66,7 +68,7 @@ class ThrottledClientTest {
     }
 
     private static Duration timeFor(int requests, ClientQuotas limits, int acksOfAllButTheLast) throws Exception {
-        ListenerSecurity security = ListenerSecurity.NONE.withAuthenticator(limits.after(ConnectionAuthenticator.NONE));
+        ListenerSecurity security = new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, limits.after(ConnectionAuthenticator.NONE));
         try (TestServer server = new TestServer(
                         EventLoops.start(1), NetworkSettings.defaults(), security, ThrottledClientTest::answer);
                 RawClient client = server.client()) {
@@ -93,7 +95,7 @@ class ThrottledClientTest {
     void whoKeepsANodeBusyGetsHisShareOfItsTime() throws Exception {
         // Given requests that take 10 ms each, of somebody who may take a fifth of a thread
         ClientQuotas limits = limits("request_percentage", 20);
-        ListenerSecurity security = ListenerSecurity.NONE.withAuthenticator(limits.after(ConnectionAuthenticator.NONE));
+        ListenerSecurity security = new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, limits.after(ConnectionAuthenticator.NONE));
         long takenNs = Duration.ofMillis(10).toNanos();
         RequestHandler busy = request -> {
             while (System.nanoTime() - request.receivedNs() < takenNs) Thread.onSpinWait();

@@ -99,7 +99,7 @@ class NodePropertiesTest {
     void whoStartsOverIsAnotherDirectoryOfTheSameNode() {
         // Given
         MetadataDirectory directory = new MetadataDirectory(dataDir);
-        NodeIdentity before = directory.open(1, "c", SETTINGS);
+        NodeIdentity before = start(directory);
 
         // When
         NodeIdentity after = directory.reset();
@@ -157,27 +157,27 @@ class NodePropertiesTest {
     void anInterruptedFirstStartBeginsAgain() throws Exception {
         // Given
         MetadataDirectory directory = new MetadataDirectory(dataDir);
-        NodeIdentity first = directory.open(1, "c", SETTINGS);
+        NodeIdentity first = start(directory);
         Files.delete(dataDir.resolve(NodeProperties.FILE_NAME));
 
         // When
-        NodeIdentity second = directory.open(1, "c", SETTINGS);
+        NodeIdentity second = start(directory);
 
         // Then
         assertThat(second.directoryId()).isNotEqualTo(first.directoryId());
-        assertThat(directory.open(1, "c", SETTINGS)).isEqualTo(second);
+        assertThat(start(directory)).isEqualTo(second);
     }
 
     @Test
     void aMetadataLogWithoutIdentityIsNeverOverwritten() throws Exception {
         // Given
         MetadataDirectory directory = new MetadataDirectory(dataDir);
-        directory.open(1, "c", SETTINGS);
+        start(directory);
         Files.delete(dataDir.resolve(NodeProperties.FILE_NAME));
         Path segment = Files.writeString(directory.log().resolve("00000000000000000000.log"), "precious");
 
         // When
-        assertThatThrownBy(() -> directory.open(1, "c", SETTINGS))
+        assertThatThrownBy(() -> start(directory))
                 .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("restore that file");
 
@@ -189,7 +189,7 @@ class NodePropertiesTest {
     void aDirectoryThatLostItsMetadataIsRefused() throws Exception {
         // Given
         MetadataDirectory directory = new MetadataDirectory(dataDir);
-        directory.open(1, "c", SETTINGS);
+        start(directory);
         try (Stream<Path> files = Files.list(directory.log())) {
             for (Path file : files.toList()) Files.delete(file);
         }
@@ -198,7 +198,7 @@ class NodePropertiesTest {
         List<String> before = files();
 
         // Then
-        assertThatThrownBy(() -> directory.open(1, "c", SETTINGS))
+        assertThatThrownBy(() -> start(directory))
                 .isInstanceOf(UnusableDataDirectory.class)
                 .hasMessageContaining("is missing");
         assertThat(files()).isEqualTo(before);
@@ -208,5 +208,10 @@ class NodePropertiesTest {
         try (Stream<Path> files = Files.list(dataDir)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
+    }
+
+    /// What a single node does with its directory at every start.
+    private static NodeIdentity start(MetadataDirectory directory) {
+        return directory.identity(1).orElseGet(() -> directory.bootstrap(1, "c", SETTINGS, List.of()));
     }
 }
