@@ -49,9 +49,10 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         short inForce = finalized(image);
         int needed = requiredVersion.applyAsInt(command);
         if (needed <= inForce) return;
-        throw new UnsupportedVersionException(command.getClass().getSimpleName() + " needs metadata version " + needed + " ("
-                + FEATURE + "); the cluster is at version " + inForce
-                + ". When all nodes run this release, upgrade the metadata version: kafka-features"
- + " --bootstrap-server HOST:PORT upgrade --feature " + FEATURE + "=" + needed);
+        throw new UnsupportedVersionException(
+                command.getClass().getSimpleName() + " needs metadata version " + needed + " ("
+                        + FEATURE + "); the cluster is at version " + inForce
+                        + ". When all nodes run this release, upgrade the metadata version: kafka-features"
+                        + " --bootstrap-server HOST:PORT upgrade --feature " + FEATURE + "=" + needed);
     }
 }

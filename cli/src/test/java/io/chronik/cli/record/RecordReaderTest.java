@@ -71,7 +71,8 @@ class RecordReaderTest {
         // Then
         assertThatThrownBy(reader::next)
                 .isInstanceOf(Failure.class)
-                .hasMessage("line 3 cannot be read: it has a UTF-16 byte-order mark, but is not valid UTF-16 here; save it as UTF-8");
+                .hasMessage("line 3 cannot be read: it has a UTF-16 byte-order mark, but is not valid UTF-16 here;"
+                        + " save it as UTF-8");
     }
 
     @Test

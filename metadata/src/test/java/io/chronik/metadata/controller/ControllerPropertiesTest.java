@@ -4,7 +4,6 @@ import static io.chronik.metadata.controller.Images.CATALOG;
 import static io.chronik.metadata.controller.Images.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.CommandCodec;
@@ -22,6 +21,7 @@ import io.chronik.metadata.controller.partitions.DrainPlan;
 import io.chronik.metadata.controller.partitions.ElectLeaders;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
+import io.chronik.metadata.memory.MemoryLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

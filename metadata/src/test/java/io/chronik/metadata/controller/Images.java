@@ -1,12 +1,12 @@
 package io.chronik.metadata.controller;
 
-import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.topics.CreateTopics;
+import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.metadata.controller.topics.TopicIds;
 import java.util.List;
 import org.apache.kafka.common.Uuid;

@@ -221,7 +221,8 @@ class MemoryAdmissionTest {
     private CreateTopicsResponseData create(CreateTopicsRequestData.CreatableTopic... topics) {
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         for (var topic : topics) request.topics().add(topic);
-        var decision = CreateTopics.decide(request, image, settings, Images.CATALOG, _ -> new Uuid(++lastId, 99), PartitionMutationQuota.NONE);
+        var decision = CreateTopics.decide(
+                request, image, settings, Images.CATALOG, _ -> new Uuid(++lastId, 99), PartitionMutationQuota.NONE);
         image = Images.applied(image, decision);
         return decision.reply();
     }

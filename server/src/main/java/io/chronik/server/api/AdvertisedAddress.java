@@ -3,10 +3,10 @@ package io.chronik.server.api;
 import io.chronik.server.net.ClientConnection;
 import java.util.Optional;
 
-/// Where a client should go to reach a node: the address that it connected to, unless `advertised.listeners` says
-/// otherwise. Any thread.
+/// The address at which a client should reach a node: the one that it connected to, unless `advertised.listeners`
+/// says otherwise. Thread-safe.
 public interface AdvertisedAddress {
-    /// Empty for a node that is not known, or does not serve that listener: clients must not hear of it.
+    /// Empty if the node is unknown or does not have the connection's listener. Such a node is not advertised.
     Optional<Endpoint> endpointFor(int nodeId, ClientConnection connection);
 
     record Endpoint(String host, int port) {}

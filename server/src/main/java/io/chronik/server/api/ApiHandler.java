@@ -2,7 +2,8 @@ package io.chronik.server.api;
 
 import io.chronik.server.net.ClientRequest;
 
-/// Answers one kind of request. Runs on an event loop: never blocks; answers now or from another thread later.
+/// Handles the requests of one API. It may run on an event loop, so it must not block. It responds immediately, or
+/// later from any thread.
 @FunctionalInterface
 public interface ApiHandler {
     void handle(ClientRequest request);

@@ -23,17 +23,17 @@ import org.apache.kafka.common.requests.ApiVersionsResponse;
 /// ApiVersions (18): what this node serves, and the features that clients read before they choose a protocol.
 /// group.version=1 goes with the consumer group API (KIP-848), transaction.version=2 with transactions (KIP-890).
 public final class ApiVersionsHandler implements ApiHandler {
-    /// What a client may check (KIP-1242), the epoch of the finalized features, which is the metadata offset they stem
-    /// from, and the level of each.
+    /// The cluster id and node id that a client may verify (KIP-1242), the epoch of the finalized features (the
+    /// metadata offset that they come from), and the level of each feature.
     public record Identity(
             String clusterId, int nodeId, LongSupplier featuresEpoch, ToIntFunction<String> featureLevel) {
-        /// Features are as they are when nobody has changed any.
+        /// With all features at their default levels.
         public Identity(String clusterId, int nodeId, LongSupplier featuresEpoch) {
             this(clusterId, nodeId, featuresEpoch, feature -> FeatureUpdates.level(ClusterImage.EMPTY, feature));
         }
     }
 
-    /// Without it the feature is not there.
+    /// A feature is advertised only if this API is served.
     private static final Map<String, ApiKeys> NEEDED =
             Map.of("group.version", ApiKeys.CONSUMER_GROUP_HEARTBEAT, FeatureUpdates.TRANSACTIONS, ApiKeys.END_TXN);
 
@@ -80,8 +80,8 @@ public final class ApiVersionsHandler implements ApiHandler {
         return misrouted(request.data()) ? Errors.REBOOTSTRAP_REQUIRED : Errors.NONE;
     }
 
-    /// The client meant another node (KIP-1242). As in Kafka, a cluster id makes the node id count too; both are absent
-    /// before v5.
+    /// Whether the client expected another node (KIP-1242). As in Kafka, the node id is checked only together with
+    /// a cluster id. Both are absent before v5.
     private boolean misrouted(ApiVersionsRequestData wanted) {
         if (wanted.clusterId() == null) return false;
         return !wanted.clusterId().equals(identity.clusterId()) || wanted.nodeId() != identity.nodeId();

@@ -10,27 +10,27 @@ import java.util.Set;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// The requests that a listener takes: one handler each, at all stable versions of kafka-clients. What is not
-/// registered is not advertised, and ends the connection of whoever sends it. Immutable; any thread.
+/// The dispatch table of a listener: one handler per API, at all stable versions of kafka-clients. An API that is
+/// not registered is not advertised, and a request for it closes the connection. Immutable.
 ///
-/// Which API belongs to which kind of listener is decided here, not by the library: what nodes say to each other is
-/// taken on the internal listener only. Deputies (ADR 0057) get the APIs of clients there.
+/// This class, not the library, decides which APIs belong to which kind of listener. The APIs between nodes are
+/// served only on the internal listener. The node's own internal clients (ADR 0057) get the client APIs there.
 public final class Apis implements RequestHandler {
     /// Versions `[min, max]` as advertised.
     public record Range(short min, short max) {}
 
     private final Map<ApiKeys, ApiHandler> handlers;
     private final Map<ApiKeys, Range> ranges;
-    private final RequestInterceptor guard;
+    private final RequestInterceptor interceptor;
 
-    private Apis(Map<ApiKeys, ApiHandler> handlers, RequestInterceptor guard) {
-        this.guard = guard;
+    private Apis(Map<ApiKeys, ApiHandler> handlers, RequestInterceptor interceptor) {
+        this.interceptor = interceptor;
         this.handlers = new EnumMap<>(handlers);
         this.ranges = new EnumMap<>(ApiKeys.class);
         for (ApiKeys api : handlers.keySet()) ranges.put(api, stableRange(api));
     }
 
-    /// Between nodes only: no client listener takes or shows them.
+    /// The APIs between nodes. Client listeners neither serve nor advertise them.
     private static final Set<ApiKeys> NODES_ONLY = EnumSet.of(
             ApiKeys.VOTE,
             ApiKeys.BEGIN_QUORUM_EPOCH,
@@ -42,7 +42,7 @@ public final class Apis implements RequestHandler {
             ApiKeys.CONTROLLER_REGISTRATION,
             ApiKeys.ENVELOPE);
 
-    /// On the internal listener besides: what nodes ask of each other as clients do, and what they forward.
+    /// The client APIs that the internal listener serves too, because nodes send or forward them.
     private static final Set<ApiKeys> NODES_TOO = EnumSet.of(
             ApiKeys.FETCH,
             ApiKeys.LIST_OFFSETS,
@@ -56,18 +56,18 @@ public final class Apis implements RequestHandler {
         ControllerRequests.OF_CLIENTS.forEach(what -> NODES_TOO.add(what.api()));
     }
 
-    /// Collects handlers; [#build] adds ApiVersions, which answers with what was registered.
+    /// Collects handlers. [#build] adds ApiVersions, which advertises the registered APIs.
     public static final class Builder {
         private final Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
-        private final RequestInterceptor guard;
+        private final RequestInterceptor interceptor;
         private boolean forNodes;
 
-        /// No request comes to a handler but through `guard`.
-        public Builder(RequestInterceptor guard) {
-            this.guard = guard;
+        /// Every request passes through `interceptor` before it reaches its handler.
+        public Builder(RequestInterceptor interceptor) {
+            this.interceptor = interceptor;
         }
 
-        /// For the internal listener instead of one for clients. First call.
+        /// Builds the table of the internal listener instead of a client listener. Call it before [#add].
         public Builder forNodes() {
             forNodes = true;
             return this;
@@ -77,13 +77,14 @@ public final class Apis implements RequestHandler {
             if (!api.hasValidVersion()) throw new IllegalArgumentException(api + " was removed from Kafka");
             if (forNodes ? !NODES_ONLY.contains(api) && !NODES_TOO.contains(api) : NODES_ONLY.contains(api))
                 throw new IllegalArgumentException(api + " does not belong to this kind of listener");
-            guard.check(api);
+            interceptor.check(api);
             if (handlers.put(api, handler) != null) throw new IllegalArgumentException(api + " registered twice");
             return this;
         }
 
-        /// For the time before a node has a cluster: all that the internal listener will take is advertised already,
-        /// because peers ask for it once per connection. What has no handler yet ends the connection.
+        /// For the time before the node has joined a cluster. It already advertises every API of the internal
+        /// listener, because peers send ApiVersions only once per connection. A request without a handler
+        /// closes the connection.
         public Apis buildStarting(ApiVersionsHandler.Identity identity) {
             ApiHandler tooEarly = request -> request.close("this node is starting");
             for (ApiKeys api : NODES_ONLY) handlers.putIfAbsent(api, tooEarly);
@@ -94,20 +95,20 @@ public final class Apis implements RequestHandler {
         public Apis build(ApiVersionsHandler.Identity identity) {
             Map<ApiKeys, ApiHandler> all = new EnumMap<>(handlers);
             all.put(ApiKeys.API_VERSIONS, _ -> {}); // Advertised too; replaced before anyone sees it.
-            Apis apis = new Apis(all, guard);
+            Apis apis = new Apis(all, interceptor);
             apis.handlers.put(ApiKeys.API_VERSIONS, new ApiVersionsHandler(apis.ranges(), identity));
             return apis;
         }
     }
 
-    /// Produce begins at 0 on the wire although v0-v2 are refused: old librdkafka derives a broker's codecs from it
-    /// (KAFKA-18659).
+    /// Produce is advertised from v0 although v0-v2 are rejected: old librdkafka derives a broker's compression
+    /// codecs from that (KAFKA-18659).
     private static Range stableRange(ApiKeys api) {
         short min = api == ApiKeys.PRODUCE ? ApiKeys.PRODUCE_API_VERSIONS_RESPONSE_MIN_VERSION : api.oldestVersion();
         return new Range(min, api.latestVersion(false));
     }
 
-    /// What is advertised, in the order of the API keys.
+    /// The advertised APIs and their versions.
     public Map<ApiKeys, Range> ranges() {
         return Map.copyOf(ranges);
     }
@@ -121,6 +122,6 @@ public final class Apis implements RequestHandler {
     public void handle(ClientRequest request) {
         ApiHandler handler = handlers.get(request.header().apiKey());
         if (handler == null) throw new UnsupportedVersionException("not served");
-        guard.intercept(request, handler);
+        interceptor.intercept(request, handler);
     }
 }

@@ -7,11 +7,11 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// Answers requests whose work is done elsewhere.
+/// Completes requests whose result arrives in a future.
 public final class AsyncResponses {
     private AsyncResponses() {}
 
-    /// Replies once, with what `work` comes to or with its failure.
+    /// Responds once, with the result of `work` or with its failure.
     public static <T> void reply(
             ClientRequest request,
             CompletableFuture<T> work,
@@ -23,8 +23,8 @@ public final class AsyncResponses {
         });
     }
 
-    /// What is no mistake of ours is told in Kafka's words, except where our message says what the operator
-    /// can do: about an old metadata version, or a limit.
+    /// Expected failures get Kafka's standard message, except where our message tells the operator what to do:
+    /// about an old metadata version, or a limit.
     private static Throwable told(Throwable failure) {
         if (failure instanceof UnsupportedVersionException || failure.getCause() instanceof UnsupportedVersionException)
             return failure;

@@ -5,8 +5,8 @@ import java.util.Set;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// What can be done with a resource, as the bit fields of Metadata and Describe answers (KIP-430). Where rules count,
-/// an answer gets those that the client may do.
+/// The operations that exist for each resource type, as the bit fields of Metadata and Describe responses
+/// (KIP-430). When authorization is enabled, a response is narrowed to the operations that the client may perform.
 public final class AuthorizedOperations {
     public static final int NOT_ASKED = Integer.MIN_VALUE;
 

@@ -11,8 +11,8 @@ import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceRequest;
 
-/// The one total mapping from what happened inside to Kafka's error codes. Nothing ordinary becomes
-/// UNKNOWN_SERVER_ERROR, and nothing that failed becomes NONE.
+/// The single, exhaustive mapping from internal results to Kafka's error codes. No expected failure becomes
+/// UNKNOWN_SERVER_ERROR, and no failure becomes NONE.
 public final class ErrorMapping {
     private static final short FIRST_PRODUCE_WITH_ABORTABLE = 11;
     private static final short FIRST_TXN_OFFSET_COMMIT_WITH_LOADING = 2;
@@ -32,8 +32,8 @@ public final class ErrorMapping {
         };
     }
 
-    /// What a producer is told, in a version of Produce, when the coordinator of its transaction says `error`:
-    /// something that makes it come again, or abort, or stop, as the case may be.
+    /// The Produce error for an `error` of the transaction coordinator. Depending on the case and the request
+    /// version, it makes the producer retry, abort or stop.
     public static Errors ofCoordinator(Errors error, short version) {
         return switch (error) {
             case PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
@@ -64,7 +64,7 @@ public final class ErrorMapping {
         };
     }
 
-    /// A sentence for the client, where there is one to say.
+    /// The error message for the client, if there is one.
     public static Optional<String> message(AppendOutcome outcome) {
         return switch (outcome) {
             case AppendOutcome.Rejected rejected -> Optional.of(rejected.message());
@@ -82,9 +82,10 @@ public final class ErrorMapping {
             case CompletionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
             case ExecutionException wrapped when wrapped.getCause() != null -> of(wrapped.getCause());
             case OffsetOutOfRange _ -> Errors.OFFSET_OUT_OF_RANGE;
-            case LogDamaged _ -> Errors.CORRUPT_MESSAGE; // Not retriable: a consumer must hear of it.
+            case LogDamaged _ -> Errors.CORRUPT_MESSAGE; // Not retriable, so that the consumer reports it.
             case LogFailure _ -> Errors.KAFKA_STORAGE_ERROR;
-            case DisconnectException _ -> Errors.NETWORK_EXCEPTION; // Another node is away. It has no code of its own.
+            case DisconnectException _ ->
+                Errors.NETWORK_EXCEPTION; // Another node is unreachable. This exception has no error code.
             default -> Errors.forException(failure);
         };
     }

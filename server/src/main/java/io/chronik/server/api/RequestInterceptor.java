@@ -3,9 +3,9 @@ package io.chronik.server.api;
 import io.chronik.server.net.ClientRequest;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// What stands before the handlers of a listener. Any thread.
+/// Sees every request of a listener before its handler, for instance to authorize it. Thread-safe.
 public interface RequestInterceptor {
-    /// Lets everything through: for the internal listener, which only nodes reach.
+    /// Passes every request on. For the internal listener, which only nodes can reach.
     RequestInterceptor OPEN = new RequestInterceptor() {
         @Override
         public void check(ApiKeys api) {}
@@ -16,9 +16,12 @@ public interface RequestInterceptor {
         }
     };
 
-    /// @throws IllegalArgumentException when it does not know what `api` needs: then that can't be served
+    /// Called when a handler is registered.
+    ///
+    /// @throws IllegalArgumentException if the interceptor does not know how to authorize `api`, which then cannot
+    ///     be served
     void check(ApiKeys api);
 
-    /// Answers, or lets `handler` answer, perhaps a part of the request.
+    /// Responds to the request, or passes all or part of it to `handler`.
     void intercept(ClientRequest request, ApiHandler handler);
 }

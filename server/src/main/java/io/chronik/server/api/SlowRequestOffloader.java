@@ -38,12 +38,12 @@ public final class SlowRequestOffloader implements RequestInterceptor {
     private static final int SMALL_REQUEST_BYTES = 16 * 1024;
     private static final int FEW_PARTITIONS = 1_000;
 
-    private final RequestInterceptor guard;
+    private final RequestInterceptor interceptor;
     private final Supplier<ClusterImage> image;
 
-    /// Every request passes `guard`, on whichever thread handles it.
-    public SlowRequestOffloader(RequestInterceptor guard, Supplier<ClusterImage> image) {
-        this.guard = guard;
+    /// Every request passes through `interceptor`, on whichever thread handles it.
+    public SlowRequestOffloader(RequestInterceptor interceptor, Supplier<ClusterImage> image) {
+        this.interceptor = interceptor;
         this.image = image;
     }
 
@@ -54,13 +54,13 @@ public final class SlowRequestOffloader implements RequestInterceptor {
 
     @Override
     public void check(ApiKeys api) {
-        guard.check(api);
+        interceptor.check(api);
     }
 
     @Override
     public void intercept(ClientRequest request, ApiHandler handler) {
-        if (isShort(request)) guard.intercept(request, handler);
-        else passOffLoop(guard, request, handler);
+        if (isShort(request)) interceptor.intercept(request, handler);
+        else passOffLoop(interceptor, request, handler);
     }
 
     private boolean isShort(ClientRequest request) {
@@ -91,8 +91,9 @@ public final class SlowRequestOffloader implements RequestInterceptor {
         return true;
     }
 
-    private static void passOffLoop(RequestInterceptor guard, ClientRequest request, ApiHandler handler) {
-        runOffLoop(request, () -> guard.intercept(request, passed -> handler.handle(new AnsweredOffLoop(passed))));
+    private static void passOffLoop(RequestInterceptor interceptor, ClientRequest request, ApiHandler handler) {
+        runOffLoop(
+                request, () -> interceptor.intercept(request, passed -> handler.handle(new AnsweredOffLoop(passed))));
     }
 
     private static void runOffLoop(ClientRequest request, Runnable work) {

@@ -3,7 +3,6 @@ package io.chronik.server.config;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// How the node takes part in a cluster. Times in milliseconds.

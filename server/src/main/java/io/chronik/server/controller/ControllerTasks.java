@@ -140,7 +140,9 @@ final class ControllerTasks {
                 .thenCompose(answer -> {
                     Optional<AddRaftVoterRequestData> next = next((DescribeQuorumResponseData) answer);
                     if (next.isEmpty()) return CompletableFuture.<@Nullable ApiMessage>completedFuture(null);
-                    LOG.atInfo().addKeyValue("node", next.get().voterId()).log("adding a node to the voters of the metadata quorum");
+                    LOG.atInfo()
+                            .addKeyValue("node", next.get().voterId())
+                            .log("adding a node to the voters of the metadata quorum");
                     return raft.handle(voters.listener(), ApiKeys.ADD_RAFT_VOTER.latestVersion(), next.get());
                 })
                 .toCompletableFuture();

@@ -121,7 +121,8 @@ public final class DirectControllerChannel implements ControllerChannel {
             int mine = ++turn;
             long restMs = deadlineMs - lane.nowMs();
             if (restMs <= 0) {
-                answer.completeExceptionally(new TimeoutException("timed out waiting for a response from the controller"));
+                answer.completeExceptionally(
+                        new TimeoutException("timed out waiting for a response from the controller"));
                 return;
             }
             Leader leader = log.leader();

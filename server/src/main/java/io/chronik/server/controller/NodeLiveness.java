@@ -124,7 +124,11 @@ public final class NodeLiveness {
             Session session = one.getValue();
             if (session.deadlineMs > nowMs) continue;
             expired.add(new Expired(
-                    one.getKey(), session.epoch, session.closed ? "its heartbeat connection closed" : "it sent no heartbeat within broker.session.timeout.ms"));
+                    one.getKey(),
+                    session.epoch,
+                    session.closed
+                            ? "its heartbeat connection closed"
+                            : "it sent no heartbeat within broker.session.timeout.ms"));
             session.deadlineMs = Long.MAX_VALUE / 2;
         }
         dueMs = nowMs;

@@ -115,7 +115,7 @@ final class NodeSupervision {
                 .log(
                         done.lostData()
                                 ? "node registered with an empty or stale data directory; its replicas leave the ISR and"
- + " are rebuilt from their leaders"
+                                        + " are rebuilt from their leaders"
                                 : "node registered; it stays fenced until it has caught up with the metadata");
     }
 
@@ -155,11 +155,15 @@ final class NodeSupervision {
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenActive(
             NodeImage node, BrokerHeartbeatRequestData beat) {
         if (beat.wantShutDown()) {
-            LOG.atInfo().addKeyValue("node", node.id()).log("node began a controlled shutdown; its partitions get new leaders and it leaves their ISRs");
+            LOG.atInfo()
+                    .addKeyValue("node", node.id())
+                    .log("node began a controlled shutdown; its partitions get new leaders and it leaves their ISRs");
             return Optional.of(newest -> membership(newest).beginShutdown(node.id(), node.epoch()));
         }
         if (!beat.wantFence()) return Optional.empty();
-        aboutNode(node.id()).addKeyValue("node", node.id()).log("node fenced: it asked to be, because its replicas are not open");
+        aboutNode(node.id())
+                .addKeyValue("node", node.id())
+                .log("node fenced: it asked to be, because its replicas are not open");
         return Optional.of(fence(node));
     }
 

@@ -17,8 +17,8 @@ final class RegistrationRequests {
     static NodeRegistration of(BrokerRegistrationRequestData request) {
         if (request.brokerId() < 0) throw new InvalidRequestException("Invalid node id " + request.brokerId() + ".");
         if (request.logDirs().size() != 1) {
-            throw new InvalidRequestException(
-                    "A node must have exactly one data directory, not " + request.logDirs().size() + ".");
+            throw new InvalidRequestException("A node must have exactly one data directory, not "
+                    + request.logDirs().size() + ".");
         }
         List<NodeImage.Endpoint> endpoints =
                 request.listeners().stream().map(RegistrationRequests::endpoint).toList();

@@ -1,10 +1,5 @@
 package io.chronik.server.logging;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
-import org.slf4j.LoggerFactory;
-
 /// How this process logs. Logback finds its set-up in [LogSetUp] by itself; this is for what the command line decides.
 /// Logs go to stderr: stdout belongs to the banner, the ready line, and what commands print.
 public final class Logging {

@@ -6,7 +6,8 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 import org.slf4j.spi.NOPLoggingEventBuilder;
 
-/// Lets one log line a second through, so that a peer cannot fill the log. The next line says how many were left out.
+/// Logs at most one line per second, so that a peer cannot flood the log. The next line reports how many were
+/// dropped.
 public final class RateLimitedLogger {
     private static final long PERIOD_NS = 1_000_000_000L;
 

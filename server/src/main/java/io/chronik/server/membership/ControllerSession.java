@@ -248,8 +248,8 @@ public final class ControllerSession {
             }
             case INCONSISTENT_CLUSTER_ID -> {
                 stopped = true;
-                onFatal.accept(new InconsistentClusterIdException("the controller is not in cluster "
-                        + node.clusterId() + ", which this data directory belongs to"));
+                onFatal.accept(new InconsistentClusterIdException("the controller is not in cluster " + node.clusterId()
+                        + ", which this data directory belongs to"));
             }
             case UNSUPPORTED_VERSION -> {
                 stopped = true;
@@ -301,8 +301,11 @@ public final class ControllerSession {
 
     private void onFencing(boolean fenced) {
         if (!fenced) LOG.atInfo().addKeyValue("nodeEpoch", epoch).log("unfenced: this node can lead partitions");
-        else if (!leaving) LOG.atWarn().addKeyValue("nodeEpoch", epoch).log("the controller has fenced this node, so it leaves ISRs and leads no partitions; the"
- + " controller's log has the reason");
+        else if (!leaving)
+            LOG.atWarn()
+                    .addKeyValue("nodeEpoch", epoch)
+                    .log("the controller has fenced this node, so it leaves ISRs and leads no partitions; the"
+                            + " controller's log has the reason");
         if (!fenced) firstServing.complete(null);
     }
 
@@ -330,8 +333,10 @@ public final class ControllerSession {
 
     private void sendClientsAwayIfIsolated() {
         if (stopped || !isolated()) return;
-        if (told) LOG.atWarn().log("no heartbeat response from the controller for most of broker.session.timeout.ms;"
- + " closing client connections");
+        if (told)
+            LOG.atWarn()
+                    .log("no heartbeat response from the controller for most of broker.session.timeout.ms;"
+                            + " closing client connections");
         tell(false);
     }
 

@@ -84,7 +84,7 @@ public record DynamicBootstrap(int self, Uuid directoryId, DynamicQuorum quorum,
         if (quorum.role() == Role.JOINER) return "a member of a cluster at " + address;
         if (quorum.role() != Role.STANDALONE) return "the node at " + address;
         return "the node at " + address + ", which may belong to a cluster already (start it, or remove it from"
- + " controller.quorum.bootstrap.servers)";
+                + " controller.quorum.bootstrap.servers)";
     }
 
     private boolean isSelf(BootstrapNode node) {

@@ -6,41 +6,42 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// What a handler may know about the peer.
+/// The connection of a request, as handlers see it.
 public interface ClientConnection {
-    /// Unique in the life of the process.
+    /// Unique within this process.
     long id();
 
-    /// Name of the listener it came in on, e.g. PLAINTEXT.
+    /// The name of the listener that accepted it, such as PLAINTEXT.
     String listener();
 
     InetAddress peer();
 
-    /// Who is there, as far as it is known: [KafkaPrincipal#ANONYMOUS] until a certificate or a login says so.
+    /// [KafkaPrincipal#ANONYMOUS] until the client has authenticated with a certificate or SASL.
     KafkaPrincipal principal();
 
-    /// What it speaks: known, as its listener may take several, with its first request.
+    /// A listener may accept several protocols, so this is final only once the first request has arrived.
     SecurityProtocol protocol();
 
     /// The local address it connected to.
     InetSocketAddress local();
 
-    /// From ApiVersions; sanitized; "unknown" before.
+    /// The client software from its ApiVersions request, sanitized; "unknown" before that request.
     String softwareName();
 
     String softwareVersion();
 
-    /// Runs things on the connection's event loop, soon, in order; dropped when it has closed. They must not block.
+    /// Runs tasks in order on the connection's event loop. Tasks must not block, and are dropped once the
+    /// connection has closed.
     Executor eventLoop();
 
-    /// Runs `event` once when the connection has closed (fetch sessions, waiting fetches), at once if it already has.
-    /// Cancel what concerns one request only when that is answered, or it stays as long as the connection.
+    /// Runs `event` once when the connection closes, or immediately if it is closed already. Cancel an event that
+    /// belongs to one request when that request completes, or it is retained for the life of the connection.
     CloseEvent onClose(Runnable event);
 
     /// A registered event.
     @FunctionalInterface
     interface CloseEvent {
-        /// The event will not run, unless it is running. Idempotent, any thread.
+        /// Prevents the event from running, unless it has started. Idempotent and thread-safe.
         void cancel();
     }
 }

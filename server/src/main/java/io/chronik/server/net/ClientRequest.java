@@ -4,10 +4,10 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// One decoded request and the duty to answer it. Exactly one of [#reply], [#replyNothing] and [#close] is called,
-/// once, from any thread; replies leave the connection in request order whatever the order of the calls.
+/// A parsed request that must be completed. Call exactly one of [#reply], [#replyNothing] and [#close], once, from
+/// any thread. Responses are sent in request order, whatever the order of the calls.
 ///
-/// The request's frame stays in memory until it is answered: record slices of a Produce are valid until then.
+/// The request's frame stays in memory until then, so the record slices of a Produce are valid until it completes.
 public interface ClientRequest {
     RequestHeader header();
 
@@ -23,29 +23,28 @@ public interface ClientRequest {
 
     void reply(AbstractResponse response);
 
-    /// For Produce with acks=0.
+    /// Completes the request without a response, for Produce with acks=0.
     void replyNothing();
 
-    /// Hangs up instead of answering; `reason` is for the log.
+    /// Closes the connection instead of responding; `reason` is for the log.
     void close(String reason);
 
-    /// Answers with the request's own form of an error, unless it is answered already. An `ApiException` is what the
-    /// client is told; anything else is a mistake of ours, which the log has and the client knows as
-    /// UNKNOWN_SERVER_ERROR.
+    /// Responds with the request's error response, unless the request is complete already. An `ApiException` is
+    /// passed to the client. Any other failure is a bug: it is logged, and the client gets UNKNOWN_SERVER_ERROR.
     default void fail(Throwable failure) {
         reply(body().getErrorResponse(failure));
     }
 
-    /// Runs `work`, a part of this request that may take long, on a thread that carries no connections. When the
-    /// handler calls this, the connection's next request is not handled before `work` has returned, so requests
-    /// still take effect in order. `work` must not throw. Without an event loop it runs at once.
+    /// Runs `work`, a slow part of this request, on a request thread. When the handler calls this, the connection's
+    /// next request waits until `work` has returned, so requests still take effect in order. `work` must not throw.
+    /// Without an event loop it runs immediately.
     default void offLoop(Runnable work) {
         work.run();
     }
 
-    /// A part of the work that runs outside the handler's call: on a worker, on a lane, behind a future. What it
-    /// throws [fails][#fail] this request, never the thread or the lane that it runs on. Not for work that changes
-    /// the state of a lane's owner: half of such a change must end the node.
+    /// Wraps work that runs outside the handler's call (on a worker, on a lane, or after a future), so that an
+    /// exception [fails][#fail] this request and not the thread or lane. Do not use it for work that changes state
+    /// owned by a lane: a half-finished change of that state must stop the node.
     default Runnable guarded(Runnable part) {
         return () -> {
             try {

@@ -2,7 +2,7 @@ package io.chronik.server.net;
 
 import java.net.InetAddress;
 
-/// Who may connect to a listener, and how fast. On event loops: cheap.
+/// Enforces a listener's limits on the number and rate of connections. Called on event loops, so it must be cheap.
 public interface ConnectionAdmission {
     ConnectionAdmission ANYBODY = new ConnectionAdmission() {
         @Override
@@ -14,14 +14,15 @@ public interface ConnectionAdmission {
         public void leave(InetAddress peer) {}
     };
 
-    /// @param taken whether the connection may stay
-    /// @param waitMs for so long the listener accepts nobody else; or, for one that is not taken, it stays
-    ///     open without being served, so that whoever comes too fast is slowed down
+    /// @param accepted whether the connection may stay open
+    /// @param waitMs for an accepted connection, how long the listener pauses before it accepts the next one. A
+    ///     rejected connection stays open, unserved, for this long, which slows down a client that reconnects too
+    ///     fast
     record Result(boolean accepted, long waitMs) {
         public static final Result WELCOME = new Result(true, 0);
     }
 
-    /// A new connection; it counts until it [leaves][#leave], taken or not.
+    /// Registers a new connection. Accepted or not, it counts towards the limits until [#leave] is called.
     Result enter(InetAddress peer);
 
     void leave(InetAddress peer);

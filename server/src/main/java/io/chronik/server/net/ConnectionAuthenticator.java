@@ -2,19 +2,20 @@ package io.chronik.server.net;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// Finds out who a client is, by requests that come before all others or between them.
+/// Authenticates a connection by intercepting its SASL requests, which precede all other requests or, for
+/// re-authentication, come between them.
 @FunctionalInterface
 public interface ConnectionAuthenticator {
-    /// Nobody logs in.
+    /// No authentication.
     ConnectionAuthenticator NONE = (_, requests) -> requests;
 
-    /// Whether clients send it before they have logged in.
+    /// Whether clients send this API before they have authenticated.
     static boolean precedesAuthentication(ApiKeys api) {
         return api == ApiKeys.API_VERSIONS || api == ApiKeys.SASL_HANDSHAKE || api == ApiKeys.SASL_AUTHENTICATE;
     }
 
-    /// What takes the requests of one new connection in place of `requests`, to which it hands those that may pass.
-    /// Called when the connection opens: whether it is encrypted, and by whose certificate, is known only with its
-    /// first request. On the connection's event loop.
+    /// Returns the handler for one new connection, which passes requests on to `requests` once they are allowed.
+    /// Called on the connection's event loop when it opens. Whether the connection uses TLS, and with which
+    /// certificate, is known only at its first request.
     RequestHandler wrap(ConnectionControl connection, RequestHandler requests);
 }

@@ -4,35 +4,36 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/// A connection as those see it who find out who is there. On its event loop.
+/// The operations on a connection that authentication and throttling need. Call them on the connection's event
+/// loop.
 public interface ConnectionControl {
     ClientConnection client();
 
-    /// From now on its requests are those of `principal`; what is being handled already is not looked at again.
+    /// Sets the principal of later requests. Requests that are already being handled are not authorized again.
     void identify(KafkaPrincipal principal);
 
-    /// Frames that begin from now on may have up to `maxBytes`, and never more than the listener takes of anybody.
+    /// Limits later frames to `maxBytes`, or to the listener's limit if that is lower.
     void limitFrames(int maxBytes);
 
-    /// True: takes no frame until it is told false; what has arrived waits. One answer at a time can then decide what
-    /// becomes of the next frame.
+    /// While `held`, no frame is processed, and received bytes wait. This lets the result of one authentication
+    /// step decide how the next frame is treated.
     void hold(boolean held);
 
-    /// Takes no frame for `ms` from now on, or until a later end that was set before. Any thread.
+    /// Processes no frame for the next `ms`, or until the end of a longer pause that is in effect. Thread-safe.
     void pause(long ms);
 
-    /// Frames are handed to `tokens` as they come, without a header, and are no requests; null: they are again.
+    /// Passes frames to `tokens` as raw SASL tokens, without a request header. Null switches back to requests.
     void takeTokens(@Nullable Consumer<byte[]> tokens);
 
-    /// Sends a frame without a header, as the answer to a token.
+    /// Sends a raw SASL token, without a response header.
     void sendToken(byte[] token);
 
     /// Runs `event` after `delayMs`, unless the connection has closed by then or it is cancelled.
     ClientConnection.CloseEvent after(long delayMs, Runnable event);
 
-    /// Takes no more requests, sends the answers to those it has, then closes.
+    /// Stops reading requests, sends the responses to those in flight, then closes.
     void finish();
 
-    /// At once, whatever is under way.
+    /// Closes immediately, dropping the requests in flight.
     void close();
 }

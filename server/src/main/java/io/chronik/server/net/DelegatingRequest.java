@@ -4,9 +4,10 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// A request as a layer before its handler hands it on. What the layer does not change is the request's own.
+/// The base class for wrappers that an interceptor puts around a request. Every method delegates to the wrapped
+/// request unless it is overridden.
 public abstract class DelegatingRequest implements ClientRequest {
-    /// As it came to this layer.
+    /// The wrapped request.
     protected final ClientRequest request;
 
     public DelegatingRequest(ClientRequest request) {

@@ -3,7 +3,7 @@ package io.chronik.server.net;
 import java.net.InetAddress;
 import java.util.Map;
 
-/// How many connections each address may have: `exceptions`, and all others `usual`.
+/// The connection limit per IP address: the entry in `exceptions`, or else `usual`.
 public record MaxConnectionsPerIp(int usual, Map<InetAddress, Integer> exceptions) {
     public MaxConnectionsPerIp {
         if (usual < 0) throw new IllegalArgumentException("limits too small");

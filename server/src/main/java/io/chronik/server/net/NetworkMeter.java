@@ -2,18 +2,18 @@ package io.chronik.server.net;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// What the network tells metrics. Called on event loops: cheap, no locks, never throws.
+/// Receives network metrics. Called on event loops, so it must be cheap, take no locks and never throw.
 public interface NetworkMeter {
-    /// A reply was written to its connection (or the request needed none). `localNs` was spent in the handler's call,
-    /// `remoteNs` from there until the answer, `sendNs` from the answer until it was written in its turn.
+    /// A response was written, or the request needed none. `localNs` was spent in the handler's call, `remoteNs`
+    /// from there until the response was ready, and `sendNs` from then until it was written.
     void onResponse(ApiKeys api, int requestBytes, long replyBytes, long localNs, long remoteNs, long sendNs);
 
     void onConnections(String listener, int delta);
 
-    /// A connection did not get through its TLS handshake.
+    /// A connection failed its TLS handshake.
     void onTlsRejected(String listener);
 
-    /// Tells nobody.
+    /// Records nothing.
     NetworkMeter NONE = new NetworkMeter() {
         @Override
         public void onResponse(

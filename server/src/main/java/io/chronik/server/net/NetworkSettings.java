@@ -2,18 +2,18 @@ package io.chronik.server.net;
 
 import java.util.Map;
 
-/// What a peer may take of this process. Times in milliseconds, sizes in bytes.
+/// Limits on the resources that connections may use.
 ///
-/// @param maxRequestBytes longest frame (`socket.request.max.bytes`)
-/// @param maxOtherRequestBytes longest frame of any request but Produce: their arrays become objects several times
-///     as large, and no ordinary client comes near it
-/// @param maxConnections over all listeners (`max.connections`); more are closed at once
-/// @param maxConnectionsPerIp `max.connections.per.ip`, `max.connections.per.ip.overrides`
-/// @param idleMs a connection without traffic and without an open request is closed (`connections.max.idle.ms`)
-/// @param frameMs a frame that has begun must be complete by then
-/// @param maxInFlight requests of one connection whose replies are not yet sent; reading pauses beyond
-/// @param requestMemoryBytes frames of all connections together; reading pauses beyond
-/// @param sendBufferHighBytes reply bytes waiting for one slow reader; reading pauses beyond
+/// @param maxRequestBytes the largest frame (`socket.request.max.bytes`)
+/// @param maxOtherRequestBytes the largest frame of any request except Produce. Their arrays are parsed into
+///     objects several times as large, and no ordinary client comes near this limit
+/// @param maxConnections across all listeners (`max.connections`); further connections are closed immediately
+/// @param maxConnectionsPerIp `max.connections.per.ip` and `max.connections.per.ip.overrides`
+/// @param idleMs when to close a connection that has no traffic and no open request (`connections.max.idle.ms`)
+/// @param frameMs how long a frame may take to arrive once it has begun
+/// @param maxInFlight reading pauses when a connection has this many unsent responses
+/// @param requestMemoryBytes reading pauses when the frames of all connections take this much memory
+/// @param sendBufferHighBytes reading pauses when this many response bytes wait for a slow reader
 public record NetworkSettings(
         int maxRequestBytes,
         int maxOtherRequestBytes,
@@ -26,7 +26,7 @@ public record NetworkSettings(
         int sendBufferHighBytes) {
     public static final int DEFAULT_MAX_REQUEST_BYTES = 104_857_600;
     private static final int MIB = 1024 * 1024;
-    private static final long MAX_INTRODUCTION_MS = 10_000;
+    private static final long MAX_AUTHENTICATION_MS = 10_000;
 
     public NetworkSettings {
         if (maxRequestBytes < 1024 || maxOtherRequestBytes < 1024 || maxConnections < 1)
@@ -48,9 +48,9 @@ public record NetworkSettings(
                 128 * 1024);
     }
 
-    /// How long a peer may take to say who it is: as long as one frame, and never more than ten seconds.
+    /// How long a peer may take to authenticate: as long as for one frame, and at most ten seconds.
     public long authenticationTimeoutMs() {
-        return Math.min(MAX_INTRODUCTION_MS, frameMs);
+        return Math.min(MAX_AUTHENTICATION_MS, frameMs);
     }
 
     public NetworkSettings withMaxRequestBytes(int bytes) {

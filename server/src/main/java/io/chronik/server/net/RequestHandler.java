@@ -2,23 +2,23 @@ package io.chronik.server.net;
 
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// Takes decoded requests on an event loop; never blocks it.
+/// Handles parsed requests on an event loop, which it must never block.
 @FunctionalInterface
 public interface RequestHandler {
     void handle(ClientRequest request);
 
-    /// Whether requests of this kind and version are taken. Others end their connection, as in Kafka, but for
-    /// ApiVersions, which is always answered, and Produce before v3, which is refused with an error.
+    /// Whether this API and version are served. As in Kafka, any other request closes the connection, with two
+    /// exceptions: ApiVersions always gets a response, and Produce before v3 gets an error response.
     default boolean serves(ApiKeys api, short version) {
         return api.isVersionEnabled(version, false);
     }
 
-    /// False: only what belongs to a login is taken now.
+    /// False while the connection must still authenticate, and only the requests for that are served.
     default boolean isAuthenticated() {
         return true;
     }
 
-    /// Why [#serves] said no the last time, for the log.
+    /// Why [#serves] last returned false, for the log.
     default String rejectionReason() {
         return "unsupported API or version";
     }

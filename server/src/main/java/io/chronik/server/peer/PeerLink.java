@@ -311,7 +311,10 @@ final class PeerLink implements PeerConnection {
             try {
                 return AbstractResponse.parseResponse(frame, header);
             } catch (RuntimeException e) {
-                LOG.atError().setCause(e).addKeyValue("api", header.apiKey()).log("malformed response from another node");
+                LOG.atError()
+                        .setCause(e)
+                        .addKeyValue("api", header.apiKey())
+                        .log("malformed response from another node");
                 return null;
             }
         }

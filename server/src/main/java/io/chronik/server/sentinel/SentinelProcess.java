@@ -63,7 +63,9 @@ public final class SentinelProcess implements AutoCloseable {
             if (thread == null) return;
         }
         if (!settled.await(boundMs, TimeUnit.MILLISECONDS))
-            LOG.atWarn().addKeyValue("waitedMs", boundMs).log("the sentinel (watchdog process) is slow to start; continuing without waiting");
+            LOG.atWarn()
+                    .addKeyValue("waitedMs", boundMs)
+                    .log("the sentinel (watchdog process) is slow to start; continuing without waiting");
     }
 
     private void run() {
@@ -140,7 +142,10 @@ public final class SentinelProcess implements AutoCloseable {
     private void onWatching(long pid) {
         meter.onWatched(true);
         settled.countDown();
-        LOG.atInfo().addKeyValue("pid", pid).addKeyValue("limitMs", limitMs).log("the sentinel (watchdog process) is monitoring this node");
+        LOG.atInfo()
+                .addKeyValue("pid", pid)
+                .addKeyValue("limitMs", limitMs)
+                .log("the sentinel (watchdog process) is monitoring this node");
     }
 
     private void onStoodStill(String[] told) {
@@ -157,7 +162,7 @@ public final class SentinelProcess implements AutoCloseable {
         LOG.atWarn()
                 .addKeyValue("cause", reason)
                 .log("the sentinel (watchdog process) lacks the permission to close this node's connections;"
- + " if the node stalls, clients wait until they time out");
+                        + " if the node stalls, clients wait until they time out");
     }
 
     private synchronized boolean take(Process started) {

@@ -36,7 +36,9 @@ final class Utf16Input extends InputStream {
     public int read(byte[] target, int offset, int length) throws IOException {
         if (length == 0) return 0;
         while (!ready.hasRemaining()) {
-            if (malformed) throw new IOException("it has a UTF-16 byte-order mark, but is not valid UTF-16 here; save it as UTF-8");
+            if (malformed)
+                throw new IOException(
+                        "it has a UTF-16 byte-order mark, but is not valid UTF-16 here; save it as UTF-8");
             if (ended) return -1;
             decodeMore();
         }

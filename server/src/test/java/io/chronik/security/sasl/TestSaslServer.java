@@ -1,6 +1,5 @@
 package io.chronik.security.sasl;
 
-import io.chronik.server.net.tls.Encryption;
 import io.chronik.security.api.SaslHandlers;
 import io.chronik.security.sasl.SaslMechanism.Callbacks;
 import io.chronik.server.api.ApiVersionsHandler;
@@ -13,6 +12,7 @@ import io.chronik.server.net.RawClient;
 import io.chronik.server.net.listener.KafkaListener;
 import io.chronik.server.net.listener.ListenerSecurity;
 import io.chronik.server.net.listener.SocketServer;
+import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.transport.EventLoops;
 import java.io.IOException;
 import java.net.InetAddress;

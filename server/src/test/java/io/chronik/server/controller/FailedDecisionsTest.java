@@ -2,7 +2,6 @@ package io.chronik.server.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.controller.ControllerSettings;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownServerException;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -82,12 +82,19 @@ class FailedDecisionsTest {
     private void lead() {
         controller.onLeader(1, log.elect(1));
         time.settle();
-        var registered = controller.registerBroker(new BrokerRegistrationRequestData().setBrokerId(1).setClusterId(controller.clusterId())
-                .setIncarnationId(new Uuid(1, 1)).setLogDirs(List.of(new Uuid(100, 1))));
+        var registered = controller.registerBroker(new BrokerRegistrationRequestData()
+                .setBrokerId(1)
+                .setClusterId(controller.clusterId())
+                .setIncarnationId(new Uuid(1, 1))
+                .setLogDirs(List.of(new Uuid(100, 1))));
         time.settle();
         assertThat(registered).isCompleted();
-        var heartbeat = controller.brokerHeartbeat(new BrokerHeartbeatRequestData().setBrokerId(1).setBrokerEpoch(registered.join().brokerEpoch())
-                .setCurrentMetadataOffset(controller.image().appliedIndex()), 1);
+        var heartbeat = controller.brokerHeartbeat(
+                new BrokerHeartbeatRequestData()
+                        .setBrokerId(1)
+                        .setBrokerEpoch(registered.join().brokerEpoch())
+                        .setCurrentMetadataOffset(controller.image().appliedIndex()),
+                1);
         time.settle();
         assertThat(heartbeat).isCompletedWithValueMatching(response -> !response.isFenced());
     }

@@ -124,7 +124,8 @@ class ClusterBootstrapTest {
 
         // Then
         assertThat(ClusterDiscovery.read(looking))
-                .isEqualTo(new PeerState.Discovering(new BootstrapNode(7, DIRECTORY, address(7)), DynamicQuorum.OTHER_RULE));
+                .isEqualTo(new PeerState.Discovering(
+                        new BootstrapNode(7, DIRECTORY, address(7)), DynamicQuorum.OTHER_RULE));
         assertThat(ClusterDiscovery.read(looking.duplicate().setClusterId("c"))).isEqualTo(new PeerState.Member("c"));
         assertThat(ClusterDiscovery.read(new DescribeClusterResponseData().setErrorCode((short) 35)))
                 .isEqualTo(new PeerState.NoResponse());

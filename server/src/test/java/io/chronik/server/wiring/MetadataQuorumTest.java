@@ -4,15 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.apache.kafka.common.Uuid;
-import org.awaitility.Awaitility;
-import java.time.Duration;
-import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
-import org.apache.kafka.common.message.BrokerRegistrationRequestData;
-import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDigest;
-import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.ControllerSettings;
@@ -26,21 +19,27 @@ import io.chronik.server.quorum.directory.UnusableDataDirectory;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
+import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
+import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
+import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -306,15 +305,23 @@ class MetadataQuorumTest {
 
         /// Registers a new process, and sends heartbeats until the node is unfenced.
         long register() {
-            BrokerRegistrationRequestData registration = new BrokerRegistrationRequestData().setBrokerId(1).setClusterId(controller().clusterId())
-                    .setIncarnationId(Uuid.randomUuid()).setLogDirs(List.of(quorum.identity().directoryId()));
+            BrokerRegistrationRequestData registration = new BrokerRegistrationRequestData()
+                    .setBrokerId(1)
+                    .setClusterId(controller().clusterId())
+                    .setIncarnationId(Uuid.randomUuid())
+                    .setLogDirs(List.of(quorum.identity().directoryId()));
             long epoch = controller().registerBroker(registration).join().brokerEpoch();
-            Awaitility.await().pollDelay(Duration.ZERO).until(() -> !heartbeat(epoch).isFenced());
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .until(() -> !heartbeat(epoch).isFenced());
             return epoch;
         }
 
         private BrokerHeartbeatResponseData heartbeat(long epoch) {
-            BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData().setBrokerId(1).setBrokerEpoch(epoch).setCurrentMetadataOffset(image().appliedIndex());
+            BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData()
+                    .setBrokerId(1)
+                    .setBrokerEpoch(epoch)
+                    .setCurrentMetadataOffset(image().appliedIndex());
             return controller().brokerHeartbeat(heartbeat, 1).join();
         }
 

@@ -24,7 +24,8 @@ public final class ConfigValueCheck {
         for (String element : ListValue.elements(value)) {
             for (String number : element.equals("*") ? new String[0] : element.split(":", 2)) {
                 if (!isInt(number)) {
-                    return Optional.of("Invalid value for " + name + ": " + number + " is not a partition number or node id");
+                    return Optional.of(
+                            "Invalid value for " + name + ": " + number + " is not a partition number or node id");
                 }
             }
         }

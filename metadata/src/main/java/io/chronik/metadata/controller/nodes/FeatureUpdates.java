@@ -100,7 +100,8 @@ public final class FeatureUpdates {
                     + "; lowering it requires the upgrade type SAFE_DOWNGRADE or UNSAFE_DOWNGRADE.");
         }
         if (level > present && type != UpgradeType.UPGRADE) {
-            return invalid("Feature " + update.feature() + " is at level " + present + "; a downgrade cannot raise it.");
+            return invalid(
+                    "Feature " + update.feature() + " is at level " + present + "; a downgrade cannot raise it.");
         }
         return ofMetadata ? checkNodes(level, present, image) : ApiError.NONE;
     }
@@ -109,7 +110,8 @@ public final class FeatureUpdates {
     /// it stays in the log.
     private static ApiError checkNodes(short level, short present, ClusterImage image) {
         if (level < present) {
-            return invalid("Feature " + MetadataVersions.FEATURE + " is at level " + present + " and cannot be downgraded.");
+            return invalid(
+                    "Feature " + MetadataVersions.FEATURE + " is at level " + present + " and cannot be downgraded.");
         }
         for (NodeImage node : new TreeMap<>(image.nodes()).values()) {
             if (!node.metadataVersions().contains(level)) {

@@ -81,8 +81,8 @@ public final class NodeLifecycle {
                 return Decision.none(new Registered(present.epoch(), false));
             }
             if (!present.fenced() && !present.directoryId().equals(process.directoryId())) {
-                throw new DuplicateBrokerRegistrationException(
-                        "Node " + process.nodeId() + " is already registered and alive with a different data directory.");
+                throw new DuplicateBrokerRegistrationException("Node " + process.nodeId()
+                        + " is already registered and alive with a different data directory.");
             }
         }
         return registerFenced(process, heard);
@@ -110,7 +110,8 @@ public final class NodeLifecycle {
                 before.map(NodeImage::draining).orElse(false),
                 lostData ? 0 : before.map(NodeImage::reportedIndex).orElse(0L),
                 process.metadataVersions());
-        ElectionRule rule = lostData ? PartitionElections::onNewDisk : (elections, nodeId) -> elections.onRegistered(nodeId, heard);
+        ElectionRule rule =
+                lostData ? PartitionElections::onNewDisk : (elections, nodeId) -> elections.onRegistered(nodeId, heard);
         List<Command> commands = new ArrayList<>(founding(process));
         commands.addAll(withElections(new Command.AddNode(node), rule, process.nodeId()));
         return new Decision<>(commands, new Registered(epoch, lostData));

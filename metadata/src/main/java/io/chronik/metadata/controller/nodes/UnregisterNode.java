@@ -117,6 +117,8 @@ public final class UnregisterNode {
         String named =
                 String.join(", ", topics.stream().limit(TOPICS_IN_MESSAGE).toList());
         int more = topics.size() - TOPICS_IN_MESSAGE;
-        return "Node " + nodeId + " cannot be removed: without it, the ISR would be smaller than min.insync.replicas in " + named + (more > 0 ? " and " + more + " more topics" : "") + ".";
+        return "Node " + nodeId
+                + " cannot be removed: without it, the ISR would be smaller than min.insync.replicas in " + named
+                + (more > 0 ? " and " + more + " more topics" : "") + ".";
     }
 }

@@ -94,7 +94,7 @@ public final class CreatePartitions {
         if (Topic.isInternal(asked.name())) {
             throw new InvalidPartitionsException("The topic " + asked.name()
                     + " cannot get more partitions: its partition count maps groups and transactions to their"
- + " coordinators. To change the count, delete the topic.");
+                    + " coordinators. To change the count, delete the topic.");
         }
         if (asked.count() == present) {
             throw new InvalidPartitionsException("Topic already has " + present + " partition(s).");

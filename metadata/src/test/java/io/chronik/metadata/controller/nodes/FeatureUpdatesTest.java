@@ -2,8 +2,8 @@ package io.chronik.metadata.controller.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
@@ -37,8 +37,8 @@ class FeatureUpdatesTest {
     })
     void everyUpdateHasItsAnswer(String feature, short level, UpgradeType type, Errors expected, short after) {
         // When
-        Decision<UpdateFeaturesResponseData> decision =
-                FeatureUpdates.decide(request(feature, level, type), ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
+        Decision<UpdateFeaturesResponseData> decision = FeatureUpdates.decide(
+                request(feature, level, type), ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
 
         // Then
         assertThat(Errors.forCode(decision.reply().errorCode())).isEqualTo(expected);
@@ -56,7 +56,8 @@ class FeatureUpdatesTest {
                 .add(new FeatureUpdateKey().setFeature("moon.version").setMaxVersionLevel((short) 1));
 
         // When
-        Decision<UpdateFeaturesResponseData> decision = FeatureUpdates.decide(request, ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
+        Decision<UpdateFeaturesResponseData> decision =
+                FeatureUpdates.decide(request, ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
 
         // Then
         assertThat(decision.commands()).isEmpty();
@@ -68,7 +69,8 @@ class FeatureUpdatesTest {
         // When
         Decision<UpdateFeaturesResponseData> decision = FeatureUpdates.decide(
                 request("group.version", (short) 0, UpgradeType.SAFE_DOWNGRADE).setValidateOnly(true),
-                ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
+                ClusterImage.EMPTY,
+                MetadataVersions.OF_THIS_RELEASE);
 
         // Then
         assertThat(decision.commands()).isEmpty();

@@ -9,7 +9,6 @@ import static io.chronik.metadata.controller.Images.withTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.stream.Stream;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.DuplicateBrokerRegistrationException;
@@ -498,9 +498,12 @@ class NodeLifecycleTest {
         ClusterImage fenced = applied(image, fence);
         Decision<Registered> registration =
                 membership(fenced).register(process(nodeId, directoryId, (int) oldEpoch + 1), NodeLifecycleTest::known);
-        Decision<Boolean> unfence = membership(applied(fenced, registration)).unfence(nodeId, registration.reply().epoch());
+        Decision<Boolean> unfence = membership(applied(fenced, registration))
+                .unfence(nodeId, registration.reply().epoch());
         return new Decision<>(
-                Stream.of(fence, registration, unfence).flatMap(step -> step.commands().stream()).toList(),
+                Stream.of(fence, registration, unfence)
+                        .flatMap(step -> step.commands().stream())
+                        .toList(),
                 registration.reply());
     }
 

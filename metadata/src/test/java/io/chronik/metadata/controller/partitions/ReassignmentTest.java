@@ -4,11 +4,11 @@ import static io.chronik.metadata.controller.Images.applied;
 import static io.chronik.metadata.controller.Images.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.memory.MemoryLimits;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
@@ -227,7 +227,9 @@ class ReassignmentTest {
     private static Decision<AlterPartitionReassignmentsResponseData> decide(
             ClusterImage image, boolean mayChangeFactor, @Nullable List<Integer> target) {
         return AlterReassignments.decide(
-                request("orders", 0, target).setAllowReplicationFactorChange(mayChangeFactor), image, MemoryLimits.NONE);
+                request("orders", 0, target).setAllowReplicationFactorChange(mayChangeFactor),
+                image,
+                MemoryLimits.NONE);
     }
 
     private static AlterPartitionReassignmentsRequestData request(

@@ -44,7 +44,8 @@ class ResponseSizeTest {
                 .toList();
         AlterPartitionReassignmentsRequestData request = new AlterPartitionReassignmentsRequestData()
                 .setTopics(List.of(new ReassignableTopic().setName(LONG_NAME).setPartitions(partitions)));
-        var answer = AlterReassignments.decide(request, nodes(1), MemoryLimits.NONE).reply();
+        var answer =
+                AlterReassignments.decide(request, nodes(1), MemoryLimits.NONE).reply();
         assertThat(sizeBytes(answer, 1)).isLessThan(LONG_NAME.length() + 100 * PARTITIONS);
     }
 }

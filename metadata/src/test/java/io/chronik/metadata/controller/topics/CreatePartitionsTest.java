@@ -6,9 +6,9 @@ import static io.chronik.metadata.controller.Images.withTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.memory.MemoryLimits;
 import java.util.List;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
@@ -27,7 +27,10 @@ class CreatePartitionsTest {
     @Test
     void aTopicGrowsAndKeepsWhatItHas() {
         // When
-        ClusterImage after = applied(image, CreatePartitions.decide(request(topic("orders", 5)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE));
+        ClusterImage after = applied(
+                image,
+                CreatePartitions.decide(
+                        request(topic("orders", 5)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE));
 
         // Then
         assertThat(after.topic("orders").orElseThrow().partitions())
@@ -41,8 +44,11 @@ class CreatePartitionsTest {
     @Test
     void validateOnlyChangesNothing() {
         // When
-        Decision<CreatePartitionsResponseData> decision =
-                CreatePartitions.decide(request(topic("orders", 5)).setValidateOnly(true), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
+        Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(
+                request(topic("orders", 5)).setValidateOnly(true),
+                image,
+                PartitionMutationQuota.NONE,
+                MemoryLimits.NONE);
 
         // Then
         assertThat(error(decision)).isEqualTo(Errors.NONE);
@@ -58,7 +64,8 @@ class CreatePartitionsTest {
     })
     void otherCountsAreRefused(String name, int count, Errors expected) {
         // When
-        Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(request(topic(name, count)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
+        Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(
+                request(topic(name, count)), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
 
         // Then
         assertThat(error(decision)).isEqualTo(expected);
@@ -76,7 +83,8 @@ class CreatePartitionsTest {
 
         // Then
         assertThat(taken).isEqualTo(Errors.NONE);
-        assertThatThrownBy(() -> CreatePartitions.decide(more, image, PartitionMutationQuota.NONE, MemoryLimits.NONE)).isInstanceOf(PolicyViolationException.class);
+        assertThatThrownBy(() -> CreatePartitions.decide(more, image, PartitionMutationQuota.NONE, MemoryLimits.NONE))
+                .isInstanceOf(PolicyViolationException.class);
     }
 
     /// A group, or a transactional id, is found by its hash and the number of partitions.
@@ -87,8 +95,8 @@ class CreatePartitionsTest {
         ClusterImage coordinated = withTopic(nodes(1), name, 50, 1);
 
         // When
-        Decision<CreatePartitionsResponseData> decision =
-                CreatePartitions.decide(request(topic(name, 51)), coordinated, PartitionMutationQuota.NONE, MemoryLimits.NONE);
+        Decision<CreatePartitionsResponseData> decision = CreatePartitions.decide(
+                request(topic(name, 51)), coordinated, PartitionMutationQuota.NONE, MemoryLimits.NONE);
 
         // Then
         assertThat(error(decision)).isEqualTo(Errors.INVALID_PARTITIONS);
@@ -97,12 +105,21 @@ class CreatePartitionsTest {
     @Test
     void assignmentsAreTakenOrRefused() {
         // When
-        Decision<CreatePartitionsResponseData> taken =
-                CreatePartitions.decide(request(assigned(topic("orders", 3), List.of(3, 1))), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
-        Decision<CreatePartitionsResponseData> tooFew =
-                CreatePartitions.decide(request(assigned(topic("orders", 4), List.of(3, 1))), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
-        Decision<CreatePartitionsResponseData> uneven =
-                CreatePartitions.decide(request(assigned(topic("orders", 3), List.of(3))), image, PartitionMutationQuota.NONE, MemoryLimits.NONE);
+        Decision<CreatePartitionsResponseData> taken = CreatePartitions.decide(
+                request(assigned(topic("orders", 3), List.of(3, 1))),
+                image,
+                PartitionMutationQuota.NONE,
+                MemoryLimits.NONE);
+        Decision<CreatePartitionsResponseData> tooFew = CreatePartitions.decide(
+                request(assigned(topic("orders", 4), List.of(3, 1))),
+                image,
+                PartitionMutationQuota.NONE,
+                MemoryLimits.NONE);
+        Decision<CreatePartitionsResponseData> uneven = CreatePartitions.decide(
+                request(assigned(topic("orders", 3), List.of(3))),
+                image,
+                PartitionMutationQuota.NONE,
+                MemoryLimits.NONE);
 
         // Then
         assertThat(applied(image, taken)

@@ -29,7 +29,8 @@ class DeleteTopicsTest {
         DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTopicNames(List.of("orders", "nobody"));
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
+        Decision<DeleteTopicsResponseData> decision =
+                DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -43,7 +44,8 @@ class DeleteTopicsTest {
         DeleteTopicsRequestData request = request(byId(orders), byId(new Uuid(99, 99)));
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
+        Decision<DeleteTopicsResponseData> decision =
+                DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_ID);
@@ -60,7 +62,8 @@ class DeleteTopicsTest {
                 byName("payments"));
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
+        Decision<DeleteTopicsResponseData> decision =
+                DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).hasSize(3).containsOnly(Errors.INVALID_REQUEST);
@@ -70,8 +73,8 @@ class DeleteTopicsTest {
     @Test
     void aTopicNamedAndGivenByIdGoesOnce() {
         // When
-        Decision<DeleteTopicsResponseData> decision =
-                DeleteTopics.decide(request(byName("orders"), byId(orders)), image, SETTINGS, PartitionMutationQuota.NONE);
+        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(
+                request(byName("orders"), byId(orders)), image, SETTINGS, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.INVALID_REQUEST);
@@ -84,7 +87,8 @@ class DeleteTopicsTest {
         ControllerSettings disabled = new ControllerSettings(1, 1, false, Map.of());
 
         // When
-        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(request(byName("orders")), image, disabled, PartitionMutationQuota.NONE);
+        Decision<DeleteTopicsResponseData> decision =
+                DeleteTopics.decide(request(byName("orders")), image, disabled, PartitionMutationQuota.NONE);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.TOPIC_DELETION_DISABLED);

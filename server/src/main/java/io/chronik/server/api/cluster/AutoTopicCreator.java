@@ -11,7 +11,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Topics made by asking for them (`auto.create.topics.enable`), with the node's defaults.
+/// Creates the missing topics of a Metadata request (`auto.create.topics.enable`) with the node's defaults.
 public final class AutoTopicCreator {
     private final MetadataService metadata;
     private final boolean automatic;
@@ -25,8 +25,8 @@ public final class AutoTopicCreator {
         return automatic;
     }
 
-    /// Completes when the topics exist and this node's replicas of them are open, or could not be created. The result
-    /// is the names of those that were rejected at a limit, which asking again does not help.
+    /// Completes when the topics exist and this node's replicas of them are open, or when they could not be
+    /// created. The result is the names that were rejected at a limit, where a retry does not help.
     CompletableFuture<Set<String>> createMissing(Collection<String> names) {
         CreateTopicsRequestData request = new CreateTopicsRequestData();
         for (String name : names) {

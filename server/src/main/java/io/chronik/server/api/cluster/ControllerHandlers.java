@@ -12,7 +12,8 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/// Handlers of what the controller is asked for, whichever node leads: one for each row of [ControllerRequests].
+/// Creates a handler for each entry of [ControllerRequests]. The handler submits the request to the controller,
+/// whichever node that is.
 public final class ControllerHandlers {
     private final MetadataService metadata;
 
@@ -26,7 +27,7 @@ public final class ControllerHandlers {
         return handlers;
     }
 
-    /// Likewise, of what clients ask: the controller is told who they are.
+    /// The handlers of client requests. They also tell the controller who the client is.
     public Map<ApiKeys, ApiHandler> ofClients() {
         Map<ApiKeys, ApiHandler> handlers = of(ControllerRequests.OF_CLIENTS);
         handlers.replaceAll((_, handler) -> request -> {

@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
-/// DescribeCluster: the nodes and who controls them (KIP-700, KIP-919, KIP-1073).
+/// DescribeCluster: the nodes and the controller (KIP-700, KIP-919, KIP-1073).
 public final class DescribeClusterHandler implements ApiHandler {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;

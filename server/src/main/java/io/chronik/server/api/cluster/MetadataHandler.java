@@ -25,7 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 
-/// Metadata: the image as a client sees it. Topics that may be created by asking for them are, before the answer.
+/// Metadata: describes brokers and topics from the metadata image. Missing topics are created before the response
+/// is sent, if auto-creation is allowed.
 public final class MetadataHandler implements ApiHandler {
     /// Kafka lists unknown names after the existing topics, and unknown ids before them.
     private static final Comparator<MetadataResponseTopic> EXISTING_FIRST =

@@ -9,7 +9,7 @@ import org.apache.kafka.common.requests.MetadataRequest;
 
 /// The topics that a Metadata request asks for, each once, in the order of the request.
 sealed interface RequestedTopics {
-    /// Before it topics have names only, although the fields for ids exist from v10 on.
+    /// Earlier versions support only names, although the fields for ids exist from v10 on.
     short FIRST_VERSION_WITH_IDS = 12;
 
     record All() implements RequestedTopics {}

@@ -20,8 +20,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// AlterConfigs and IncrementalAlterConfigs. This node's loggers (KIP-412) are changed here; all else is the
-/// controller's, after a check of what only this node knows.
+/// AlterConfigs and IncrementalAlterConfigs. Changes to this node's loggers (KIP-412) are applied here. All other
+/// changes are validated against this node's configuration and then submitted to the controller.
 final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> implements ApiHandler {
     private final ControllerRequest<Q, A> what;
     private final ConfigMessages<Q, A> messages;
@@ -66,7 +66,7 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
         });
     }
 
-    /// Empty when the controller answers.
+    /// Empty if the change must go to the controller.
     private Optional<ApiError> answerHere(ClusterImage image, ResourceChanges wanted, boolean validateOnly) {
         ConfigResource resource = wanted.resource();
         if (resource.type() != ConfigResource.Type.BROKER_LOGGER)
@@ -79,7 +79,7 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
                         : LoggerChanges.make(resource.name(), nodeId, wanted.changes(), validateOnly));
     }
 
-    /// The controller refuses what is there twice, all of it; but it knows no loggers.
+    /// The controller rejects every occurrence of a duplicate resource, but it does not handle loggers.
     private static Optional<ApiError> ofRepeated(ResourceChanges wanted) {
         return wanted.resource().type() == ConfigResource.Type.BROKER_LOGGER
                 ? Optional.of(new ApiError(Errors.INVALID_REQUEST, "Each resource must appear at most once."))

@@ -14,8 +14,10 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/// Settings seen and changed by clients: DescribeConfigs, AlterConfigs, IncrementalAlterConfigs, ListConfigResources.
-/// `own` are settings that the node makes itself. `workers` run descriptions, which can be thousands of settings long.
+/// The handlers of DescribeConfigs, AlterConfigs, IncrementalAlterConfigs and ListConfigResources.
+///
+/// @param own the settings whose values the node generates
+/// @param workers runs DescribeConfigs, whose response can have thousands of entries
 public record ConfigApis(MetadataService metadata, NodeConfig config, GeneratedSettings own, Executor workers) {
     public Map<ApiKeys, ApiHandler> handlers() {
         KafkaConfigCatalog catalog = new KafkaConfigCatalog();

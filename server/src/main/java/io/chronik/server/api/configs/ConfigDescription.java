@@ -19,8 +19,8 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import org.jspecify.annotations.Nullable;
 
-/// Settings in the words of the protocol, from one image. A resource that can not be described throws the
-/// `ApiException` with its code.
+/// Builds the DescribeConfigs entries of resources from one metadata image. For a resource that cannot be
+/// described, it throws the `ApiException` with the error code.
 record ConfigDescription(
         ClusterImage image, EffectiveConfig effective, int nodeId, boolean withSynonyms, boolean withDocumentation) {
 
@@ -49,7 +49,7 @@ record ConfigDescription(
         return effective.group(id).stream().map(KafkaConfigView::ofGroup).toList();
     }
 
-    /// There are none, so none has settings.
+    /// Chronik has no client metrics subscriptions, so the result is always empty.
     private static List<DescribeConfigsResourceResult> subscription(String name) {
         if (name.isEmpty()) throw new InvalidRequestException("Client metrics subscription name must not be empty");
         return List.of();

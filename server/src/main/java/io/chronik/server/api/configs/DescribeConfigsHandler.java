@@ -24,9 +24,9 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
-/// DescribeConfigs (KIP-133, KIP-226, KIP-569): what is in force for topics, groups, this node and its loggers.
+/// DescribeConfigs (KIP-133, KIP-226, KIP-569): the effective configs of topics, groups, this node and its loggers.
 final class DescribeConfigsHandler implements ApiHandler {
-    /// All settings of 5,000 topics fit; beyond, a reply would take memory that no operator has use for.
+    /// Bounds the memory of a response. It is enough for all configs of 5,000 topics.
     private static final int MAX_SETTINGS = 250_000;
 
     /// A repeated resource is charged as a whole broker, however few names it asks for: it takes as long to describe.
@@ -77,7 +77,7 @@ final class DescribeConfigsHandler implements ApiHandler {
         return new DescribeConfigsResponse(data);
     }
 
-    /// What the node was started with, and what it makes itself.
+    /// The node's static settings, plus the generated ones.
     private Map<String, String> ofNode(DescribeConfigsRequestData asked) {
         List<String> wanted = new ArrayList<>();
         for (DescribeConfigsResource resource : asked.resources()) {

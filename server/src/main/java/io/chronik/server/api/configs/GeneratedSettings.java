@@ -3,12 +3,13 @@ package io.chronik.server.api.configs;
 import java.util.Collection;
 import java.util.Map;
 
-/// Settings that nobody sets, because the node makes them itself. May block.
+/// Read-only settings whose values the node generates, such as its certificate signing request. May block.
 @FunctionalInterface
 public interface GeneratedSettings {
-    /// Makes nothing.
+    /// Generates nothing.
     GeneratedSettings NONE = _ -> Map.of();
 
-    /// By name. `wanted` are those that a client asks for by name: what costs something is made only then.
+    /// The values by name. `wanted` are the names that the client listed; an expensive value is generated only if
+    /// it is among them.
     Map<String, String> get(Collection<String> wanted);
 }

@@ -13,8 +13,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListConfigResourcesRequest;
 import org.apache.kafka.common.requests.ListConfigResourcesResponse;
 
-/// ListConfigResources (KIP-1142): the topics, nodes and groups that settings can be asked of. Version 0 asks for
-/// client metrics subscriptions only (KIP-714), which Chronik does not have: an empty list.
+/// ListConfigResources (KIP-1142): the topics, nodes and groups that have configs. Version 0 lists only client
+/// metrics subscriptions (KIP-714), which Chronik does not have, so its result is empty.
 final class ListConfigResourcesHandler implements ApiHandler {
     /// In the order in which Kafka lists them, whatever the order in the request.
     private static final List<ConfigResource.Type> ALL = List.of(

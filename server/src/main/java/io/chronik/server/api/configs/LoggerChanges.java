@@ -10,7 +10,8 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.requests.ApiError;
 
-/// Changes of this node's log levels (KIP-412): all of a request's, or none. They end with the process.
+/// Changes this node's log levels (KIP-412). A request's changes are applied all or nothing, and last until the
+/// process exits.
 final class LoggerChanges {
     private LoggerChanges() {}
 

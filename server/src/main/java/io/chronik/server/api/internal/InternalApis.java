@@ -5,17 +5,17 @@ import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.RequestHandler;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// What the internal listener takes: it is bound before the node has a cluster, because the others ask there whether it
-/// has one.
+/// The dispatch table of the internal listener, which is replaced during startup. The listener is bound before the
+/// node has joined a cluster, because other nodes use it to discover whether a cluster exists.
 public final class InternalApis implements RequestHandler {
     private volatile Apis apis;
 
-    /// `starting`: until [#serve].
+    /// `starting` handles requests until [#serve] is called.
     public InternalApis(Apis starting) {
         this.apis = starting;
     }
 
-    /// From now on requests go to `started`; connections stay.
+    /// Sends later requests to `started`. Connections stay open.
     public void serve(Apis started) {
         apis = started;
     }

@@ -16,10 +16,10 @@ import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
 import org.apache.kafka.common.requests.BrokerRegistrationRequest;
 import org.apache.kafka.common.requests.BrokerRegistrationResponse;
 
-/// What nodes ask of the controller, for the internal listener: they register, live, report their in-sync sets and
-/// take producer ids. Answered NOT_CONTROLLER by every node but one.
+/// The controller's handlers on the internal listener: registration, heartbeats, ISR changes and producer id
+/// allocation. Every node except the controller responds with NOT_CONTROLLER.
 public final class InternalControllerHandlers {
-    /// A node on a connection, whose end the controller will hear of.
+    /// A heartbeat connection whose close is reported to the controller.
     private record Watched(long connection, int node) {}
 
     private final ControllerService controller;

@@ -24,10 +24,10 @@ import org.apache.kafka.common.requests.UpdateRaftVoterResponse;
 import org.apache.kafka.common.requests.VoteResponse;
 import org.jspecify.annotations.Nullable;
 
-/// What the nodes of the metadata quorum ask of each other: it goes to the Raft library as it is. Voters are added and
-/// removed through the controller, which knows where a node listens.
+/// Passes the Raft requests of the metadata quorum to the Raft library unchanged. Requests to add or remove voters
+/// go through the controller instead, which knows the nodes' addresses.
 public final class RaftHandler implements ApiHandler {
-    /// What it answers; FETCH only of the metadata's topic.
+    /// The APIs that it handles. It also gets FETCH for the metadata topic.
     public static final Set<ApiKeys> APIS = Set.copyOf(EnumSet.of(
             ApiKeys.VOTE,
             ApiKeys.BEGIN_QUORUM_EPOCH,
@@ -51,7 +51,8 @@ public final class RaftHandler implements ApiHandler {
                 .whenComplete((answer, failure) -> reply(request, answer, failure));
     }
 
-    /// Between nodes a connection that ends says more than an error: who asked looks for another leader at once.
+    /// On failure it closes the connection instead of sending an error, so that the peer looks for another leader
+    /// immediately.
     private static void reply(ClientRequest request, @Nullable ApiMessage answer, @Nullable Throwable failure) {
         if (answer != null)
             request.guarded(() -> request.reply(response(answer))).run();

@@ -27,8 +27,8 @@ import org.apache.kafka.common.requests.DeleteRecordsRequest;
 import org.apache.kafka.common.requests.DeleteRecordsResponse;
 import org.jspecify.annotations.Nullable;
 
-/// DeleteRecords: moves the starts of logs, and answers when all in-sync replicas have: what is deleted must not come
-/// back with another leader. It syncs, so it is done from a worker.
+/// DeleteRecords: advances log start offsets, and responds when the whole ISR has advanced them, so that deleted
+/// records cannot reappear under another leader. It runs on a worker because it syncs to disk.
 public final class DeleteRecordsHandler implements ApiHandler {
     private final PartitionLookup lookup;
     private final TopicSettingsSource settings;
@@ -49,7 +49,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
         for (DeleteRecordsTopic topic : body.data().topics()) {
             Map<Integer, DeleteRecordsPartition> partitions =
                     asked.computeIfAbsent(topic.name(), _ -> new LinkedHashMap<>());
-            // The last word on a partition counts: each deletion is synced to the disk.
+            // For a repeated partition the last entry wins, because each deletion costs an fsync.
             for (DeleteRecordsPartition partition : topic.partitions())
                 partitions.put(partition.partitionIndex(), partition);
         }
@@ -111,7 +111,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
         };
     }
 
-    /// One partition whose followers have not deleted yet. On the partition's lane.
+    /// Waits for the followers of one partition to delete. Runs on the partition's lane.
     private static final class PendingDeletion implements HighWatermarkListener {
         private final Partition partition;
         private final long startOffset;

@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData.DescribeLogDi
 import org.apache.kafka.common.requests.DescribeLogDirsRequest;
 import org.apache.kafka.common.requests.DescribeLogDirsResponse;
 
-/// DescribeLogDirs: how much of the disk each partition takes. A node has one log directory.
+/// DescribeLogDirs: the disk usage of each partition. A node has one log directory.
 public final class DescribeLogDirsHandler implements ApiHandler {
     private final PartitionRegistry registry;
     private final LogStore store;

@@ -19,8 +19,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeProducersRequest;
 import org.apache.kafka.common.requests.DescribeProducersResponse;
 
-/// DescribeProducers: the producers that a partition remembers, and where the open transaction of each began
-/// (KIP-664). Followers answer too: `kafka-transactions find-hanging --broker-id` asks a node for all its replicas.
+/// DescribeProducers: the active producers of a partition, with the start offset of each open transaction
+/// (KIP-664). Followers respond too, because `kafka-transactions find-hanging --broker-id` asks a node about all
+/// its replicas.
 public final class DescribeProducersHandler implements ApiHandler {
     private final PartitionLookup lookup;
 
@@ -36,7 +37,7 @@ public final class DescribeProducersHandler implements ApiHandler {
                 ((DescribeProducersRequest) request.body()).data().topics()) {
             TopicResponse answer = new TopicResponse().setName(topic.name());
             for (int partition : topic.partitionIndexes()) {
-                // Once: a short request could ask for all producers a million times.
+                // Describe each partition once, or a short request could ask for all producers a million times.
                 if (described.add(new TopicPartition(topic.name(), partition)))
                     answer.partitions().add(describe(topic.name(), partition));
             }

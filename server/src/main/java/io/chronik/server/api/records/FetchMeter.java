@@ -1,6 +1,6 @@
 package io.chronik.server.api.records;
 
-/// Counts what consumers take. Called on event loops: cheap, no locks.
+/// Receives metrics of consumer fetches. Called on event loops, so it must be cheap and take no locks.
 public interface FetchMeter {
     FetchMeter NONE = new FetchMeter() {
         @Override

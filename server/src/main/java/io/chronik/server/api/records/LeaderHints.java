@@ -12,8 +12,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// Who leads, for a client that has asked the wrong node: it then need not ask for metadata first (KIP-951). Any
-/// thread.
+/// Finds the current leader for a client that has sent a request to the wrong node, which saves the client a
+/// Metadata request (KIP-951). Thread-safe.
 public final class LeaderHints {
     private final Supplier<ClusterImage> image;
     private final AdvertisedAddress addresses;
@@ -28,12 +28,12 @@ public final class LeaderHints {
     public record Node(
             int id, String host, int port, @Nullable String rack) {}
 
-    /// Errors that say that another node leads.
+    /// Whether a response with this error gets a leader hint.
     public static boolean fit(Errors error) {
         return error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.FENCED_LEADER_EPOCH;
     }
 
-    /// `topicId` counts unless it is ZERO_UUID; then the name does. Empty when nobody leads.
+    /// Looks the topic up by `topicId`, or by name if that is ZERO_UUID. Empty if the partition has no leader.
     public Optional<Leader> leader(String name, Uuid topicId, int partition) {
         ClusterImage now = image.get();
         Optional<TopicImage> topic = topicId.equals(Uuid.ZERO_UUID) ? now.topic(name) : now.topic(topicId);
@@ -44,7 +44,7 @@ public final class LeaderHints {
                 .map(state -> new Leader(state.leader(), state.leaderEpoch()));
     }
 
-    /// Where the client behind `connection` finds a node.
+    /// The address of a node for the client of `connection`.
     public Optional<Node> node(int id, ClientConnection connection) {
         Optional<NodeImage> node = image.get().node(id);
         if (node.isEmpty()) return Optional.empty();

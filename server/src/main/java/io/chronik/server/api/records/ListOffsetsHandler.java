@@ -27,8 +27,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 
-/// ListOffsets: where a log starts and ends, and what was written when. Looking up a time may read and decompress, so
-/// the whole request then runs on a worker.
+/// ListOffsets: the earliest and latest offsets of a log, and offsets by timestamp. A lookup by timestamp may read
+/// and decompress batches, so such a request runs on a worker.
 public final class ListOffsetsHandler implements ApiHandler {
     private static final short FIRST_VERSION_WITH_EPOCH = 4;
     private static final short FIRST_VERSION_WITH_NOT_AVAILABLE = 5;
@@ -109,7 +109,7 @@ public final class ListOffsetsHandler implements ApiHandler {
         };
     }
 
-    /// Negative timestamps are questions of their own, and each came with a version.
+    /// Negative timestamps have special meanings, each of which was introduced by a request version.
     private static int firstVersionWith(long timestamp) {
         if (timestamp >= ListOffsetsRequest.EARLIEST_TIMESTAMP) return 0;
         if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP) return 7;
@@ -124,8 +124,8 @@ public final class ListOffsetsHandler implements ApiHandler {
         LogView log = view.log();
         long end = isolation == IsolationLevel.READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
         long timestamp = asked.timestamp();
-        // Until its high watermark has reached the end that its log had when it was elected, a leader does not know all
-        // that the one before it has told its clients: an offset must not go back.
+        // Until its high watermark reaches the log end offset at its election, a new leader does not know which
+        // offsets the previous leader has reported. Offsets must never go backwards.
         Errors notYet =
                 version >= FIRST_VERSION_WITH_NOT_AVAILABLE ? Errors.OFFSET_NOT_AVAILABLE : Errors.LEADER_NOT_AVAILABLE;
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
@@ -136,13 +136,13 @@ public final class ListOffsetsHandler implements ApiHandler {
             return view.servesLatest() ? found(asked, log.maxTimestamp(end).orElse(null)) : failed(asked, notYet);
         }
         if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) return atStart(asked, view);
-        if (timestamp < 0) return found(asked, null); // Nothing is kept anywhere else.
+        if (timestamp < 0) return found(asked, null); // There is no tiered storage.
         Optional<TimestampAndOffset> found = log.firstAtOrAfter(timestamp, end);
         if (found.isEmpty() && !view.servesLatest()) return failed(asked, notYet);
         return found(asked, found.orElse(null));
     }
 
-    /// Where no record is, the next one will be of the present epoch.
+    /// In an empty log, the next record will have the current leader epoch.
     private static ListOffsetsPartitionResponse atStart(ListOffsetsPartition asked, PartitionView view) {
         long start = view.log().startOffset();
         return at(asked, start, view.log().epochAt(start).orElse(view.leaderEpoch()));

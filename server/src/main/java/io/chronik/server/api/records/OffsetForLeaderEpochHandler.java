@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
-/// OffsetForLeaderEpoch: where an epoch ended, so that a client finds out whether what it read was cut off (KIP-320).
+/// OffsetForLeaderEpoch: the end offset of a leader epoch, which lets a client detect log truncation (KIP-320).
 public final class OffsetForLeaderEpochHandler implements ApiHandler {
     private final PartitionLookup lookup;
 

@@ -13,8 +13,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Finds the replica that a request names, by topic name or topic id, and says in Kafka's words when it is not here.
-/// Any thread.
+/// Finds the local replica that a request refers to by topic name or topic id, or else the Kafka error code.
+/// Thread-safe.
 public final class PartitionLookup {
     private final Supplier<ClusterImage> image;
     private final Function<TopicIdPartition, Optional<Partition>> replicas;
@@ -23,27 +23,27 @@ public final class PartitionLookup {
         this(metadata::image, registry::find);
     }
 
-    /// `replicas`: those of this node.
+    /// `replicas` looks up this node's replicas.
     public PartitionLookup(Supplier<ClusterImage> image, Function<TopicIdPartition, Optional<Partition>> replicas) {
         this.image = image;
         this.replicas = replicas;
     }
 
-    /// A replica of this node, or why there is none to speak to.
+    /// A local replica, or the error that explains why there is none.
     public sealed interface Found {
         record Local(Partition partition) implements Found {}
 
         record Missing(Errors error) implements Found {}
     }
 
-    /// `topicId` counts unless it is ZERO_UUID; then the name does.
+    /// Looks the topic up by `topicId`, or by name if that is ZERO_UUID.
     public Found find(String name, Uuid topicId, int partition) {
         if (!topicId.equals(Uuid.ZERO_UUID)) return find(topicId, partition);
         Optional<TopicImage> topic = image().topic(name);
         return topic.isEmpty() ? new Found.Missing(Errors.UNKNOWN_TOPIC_OR_PARTITION) : find(topic.get(), partition);
     }
 
-    /// For versions that name topics by their ids only: ZERO_UUID is the id of none.
+    /// For request versions that have only topic ids. ZERO_UUID matches no topic.
     public Found find(Uuid topicId, int partition) {
         Optional<TopicImage> topic = image().topic(topicId);
         return topic.isEmpty() ? new Found.Missing(Errors.UNKNOWN_TOPIC_ID) : find(topic.get(), partition);
@@ -62,14 +62,12 @@ public final class PartitionLookup {
         return image.get();
     }
 
-    /// The levels are 0 and 1.
-    ///
-    /// @throws InvalidRequestException for any other
+    /// @throws InvalidRequestException if the isolation level is neither 0 nor 1
     public static void checkIsolation(byte level) {
         if (level < 0 || level > 1) throw new InvalidRequestException("Unknown isolation level " + level);
     }
 
-    /// Whether a client's knowledge of the leader is current (KIP-320). `clientEpoch` -1 means that it does not say.
+    /// Checks that a client's leader epoch is current (KIP-320). A `clientEpoch` of -1 skips the check.
     public static Errors checkEpoch(int clientEpoch, int leaderEpoch) {
         if (clientEpoch == -1 || clientEpoch == leaderEpoch) return Errors.NONE;
         return clientEpoch < leaderEpoch ? Errors.FENCED_LEADER_EPOCH : Errors.UNKNOWN_LEADER_EPOCH;

@@ -37,13 +37,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Produce: hands each batch to its partition and answers when the last of them is as durable as asked.
+/// Produce: passes each batch to its partition, and responds when all of them are as durable as `acks` requires.
 public final class ProduceHandler implements ApiHandler {
     private static final Logger LOG = LoggerFactory.getLogger(ProduceHandler.class);
     private static final short FIRST_VERSION_WITH_HINTS = 10;
     private static final short FIRST_VERSION_BY_ID = 13;
 
-    /// Whoever speaks an older one can't read it either (KIP-110).
+    /// Clients that use an older version cannot read zstd either (KIP-110).
     private static final short FIRST_VERSION_WITH_ZSTD = 7;
 
     /// Kafka reports the log start offset with every other rejected batch.
@@ -54,13 +54,14 @@ public final class ProduceHandler implements ApiHandler {
 
     private final PartitionLookup lookup;
     private final LeaderHints leaders;
-    private final TransactionVerifier gate;
+    private final TransactionVerifier verifier;
     private final ProduceMeter meter;
 
-    public ProduceHandler(PartitionLookup lookup, LeaderHints leaders, TransactionVerifier gate, ProduceMeter meter) {
+    public ProduceHandler(
+            PartitionLookup lookup, LeaderHints leaders, TransactionVerifier verifier, ProduceMeter meter) {
         this.lookup = lookup;
         this.leaders = leaders;
-        this.gate = gate;
+        this.verifier = verifier;
         this.meter = meter;
     }
 
@@ -68,16 +69,16 @@ public final class ProduceHandler implements ApiHandler {
     public void handle(ClientRequest request) {
         ProduceRequestData data = ((ProduceRequest) request.body()).data();
         Optional<Acks> acks = Acks.of(data.acks());
-        PendingProduce gathering = new PendingProduce(request, data, acks.orElse(Acks.LEADER));
+        PendingProduce pending = new PendingProduce(request, data, acks.orElse(Acks.LEADER));
         Set<TransactionVerifier.Writer> writers = writers(data);
-        if (acks.isEmpty()) gathering.refuseAll(Errors.INVALID_REQUIRED_ACKS);
+        if (acks.isEmpty()) pending.rejectAll(Errors.INVALID_REQUIRED_ACKS);
         else if (!writers.isEmpty() && data.transactionalId() == null) {
-            gathering.refuseAll(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-        } else if (writers.size() > 1) gathering.refuseAll(Errors.INVALID_PRODUCER_ID_MAPPING);
-        else gathering.appendAll(writers);
+            pending.rejectAll(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+        } else if (writers.size() > 1) pending.rejectAll(Errors.INVALID_PRODUCER_ID_MAPPING);
+        else pending.appendAll(writers);
     }
 
-    /// Those who write in a transaction: one, when all is in order.
+    /// The transactional producers of the request's batches. A valid request has at most one.
     private static Set<TransactionVerifier.Writer> writers(ProduceRequestData data) {
         Set<TransactionVerifier.Writer> writers = new HashSet<>(0);
         for (TopicProduceData topic : data.topicData()) {
@@ -94,8 +95,9 @@ public final class ProduceHandler implements ApiHandler {
         return writers;
     }
 
-    /// One request on its way: a slot per partition, answered when all are filled. Slots are filled from the
-    /// partitions' lanes, each exactly once; the counter publishes them to whoever fills the last.
+    /// One Produce in progress, with a result slot per partition. Each slot is filled exactly once, on its
+    /// partition's lane. The counter publishes all slots to the thread that fills the last one, which sends the
+    /// response.
     private final class PendingProduce {
         private final ClientRequest request;
         private final ProduceRequestData data;
@@ -103,8 +105,8 @@ public final class ProduceHandler implements ApiHandler {
         private final List<TopicProduceResponse> topics = new ArrayList<>();
         private final AtomicInteger missing = new AtomicInteger();
 
-        /// Appends that the coordinator of their transaction has to know of.
-        private final Map<Partition, Consumer<Errors>> gated = new LinkedHashMap<>(0);
+        /// The appends that must first be verified with the transaction coordinator.
+        private final Map<Partition, Consumer<Errors>> unverified = new LinkedHashMap<>(0);
 
         private volatile @Nullable RuntimeException failure;
         private ProduceResponse response = new ProduceResponse(new ProduceResponseData());
@@ -129,8 +131,8 @@ public final class ProduceHandler implements ApiHandler {
             missing.set(partitions);
         }
 
-        /// All partitions that are here; what is wrong with the others comes first.
-        void refuseAll(Errors error) {
+        /// Fails every local partition with `error`. Other partitions get their lookup error.
+        void rejectAll(Errors error) {
             int topicIndex = 0;
             for (TopicProduceData topic : data.topicData()) {
                 for (PartitionProduceResponse slot : topics.get(topicIndex++).partitionResponses()) {
@@ -146,7 +148,7 @@ public final class ProduceHandler implements ApiHandler {
             answer();
         }
 
-        /// `writers` is empty when nothing is written in a transaction.
+        /// `writers` is empty if no batch is transactional.
         void appendAll(Set<TransactionVerifier.Writer> writers) {
             if (missing.get() == 0) {
                 answer();
@@ -159,10 +161,10 @@ public final class ProduceHandler implements ApiHandler {
                     append(topic, topic.partitionData().get(i), slots.get(i));
                 }
             }
-            for (TransactionVerifier.Writer writer : writers) gate.pass(writer, addsPartitions(), gated);
+            for (TransactionVerifier.Writer writer : writers) verifier.pass(writer, addsPartitions(), unverified);
         }
 
-        /// Older producers have said before to which partitions they write.
+        /// Older producers add their partitions with AddPartitionsToTxn beforehand.
         private boolean addsPartitions() {
             return request.header().apiVersion() > ProduceRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2;
         }
@@ -187,7 +189,8 @@ public final class ProduceHandler implements ApiHandler {
                     }
                     if (!batch.isTransactional()) {
                         partition.lane().execute(() -> append(partition, records, slot));
-                    } else if (gated.put(partition, error -> appendUnless(error, partition, records, slot)) != null) {
+                    } else if (unverified.put(partition, error -> appendUnless(error, partition, records, slot))
+                            != null) {
                         throw new InvalidRequestException("The request contains the same partition twice.");
                     }
                 }
@@ -202,7 +205,7 @@ public final class ProduceHandler implements ApiHandler {
             });
         }
 
-        /// `error` is what the coordinator of the transaction has said.
+        /// `error` is the transaction coordinator's result.
         private void appendUnless(
                 Errors error, Partition partition, MemoryRecords records, PartitionProduceResponse slot) {
             if (error == Errors.NONE) {
@@ -213,7 +216,8 @@ public final class ProduceHandler implements ApiHandler {
             fail(
                     slot,
                     ErrorMapping.ofCoordinator(error, request.header().apiVersion()),
-                    "The transaction coordinator did not confirm that this partition is part of the transaction: " + error);
+                    "The transaction coordinator did not confirm that this partition is part of the transaction: "
+                            + error);
             onFilled();
         }
 
@@ -259,7 +263,8 @@ public final class ProduceHandler implements ApiHandler {
                     .setErrorMessage(message);
         }
 
-        /// Names the leaders of what failed here, and says where they are.
+        /// Adds the current leader to each partition that failed because this node is not its leader, and returns
+        /// the leaders' addresses.
         private NodeEndpointCollection hints() {
             NodeEndpointCollection endpoints = new NodeEndpointCollection();
             if (request.header().apiVersion() < FIRST_VERSION_WITH_HINTS) return endpoints;
@@ -285,8 +290,8 @@ public final class ProduceHandler implements ApiHandler {
             });
         }
 
-        /// What is told about an append runs on the partition's lane, which it must not end: its log has changed, and
-        /// is as it should be.
+        /// Result callbacks run on the partition's lane. A failure in one must not stop the node, because the
+        /// append itself has left the log consistent.
         private void guarded(Runnable telling) {
             try {
                 telling.run();
@@ -308,7 +313,8 @@ public final class ProduceHandler implements ApiHandler {
                 else request.fail(why);
                 return;
             }
-            // Without a reply the only way to tell the client is to hang up; it then refreshes its metadata.
+            // With acks=0, the only way to signal an error is to close the connection. The client then refreshes
+            // its metadata.
             Optional<PartitionProduceResponse> failed = topics.stream()
                     .flatMap(topic -> topic.partitionResponses().stream())
                     .filter(slot -> slot.errorCode() != Errors.NONE.code())

@@ -1,6 +1,6 @@
 package io.chronik.server.api.records;
 
-/// Counts what producers bring. Called on partition lanes: cheap, no locks.
+/// Receives metrics of produced batches. Called on partition lanes, so it must be cheap and take no locks.
 public interface ProduceMeter {
     void onProduced(String topic, int sizeBytes);
 

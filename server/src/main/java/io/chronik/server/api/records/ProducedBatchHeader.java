@@ -6,8 +6,8 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 
-/// What the header of a client's batch says, before its log has looked at it. One that is cut off, or has another
-/// format, says nothing: its log refuses it.
+/// Reads header fields of a produced batch before the log has validated it. A truncated batch, or one in an older
+/// format, reads as having no attributes; the log rejects it later.
 record ProducedBatchHeader(ByteBuffer records) {
     private static final int ATTRIBUTES_AT = DefaultRecordBatch.CRC_OFFSET + Integer.BYTES;
     private static final int PRODUCER_ID_AT = 43;
@@ -35,7 +35,7 @@ record ProducedBatchHeader(ByteBuffer records) {
         return (attributes() & TRANSACTIONAL_FLAG) != 0;
     }
 
-    /// Of one that is transactional.
+    /// Valid only if [#isTransactional].
     long producerId() {
         return records.getLong(records.position() + PRODUCER_ID_AT);
     }

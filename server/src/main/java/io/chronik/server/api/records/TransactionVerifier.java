@@ -18,35 +18,37 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// Lets the records of a transaction into a partition only when its coordinator knows that they are part of it
-/// (KIP-890): otherwise nobody would ever tell the partition how it has ended. Asked is once for each transaction
-/// and partition; who comes meanwhile waits, and nobody overtakes. Any thread.
+/// Lets transactional records into a partition only after the coordinator has confirmed that the partition is part
+/// of the transaction (KIP-890). Otherwise no marker would ever end the transaction there.
+///
+/// The coordinator is asked once per transaction and partition. Appends that arrive meanwhile wait, in order.
+/// Thread-safe.
 public final class TransactionVerifier {
-    /// How to ask them.
+    /// Sends verification requests to the transaction coordinators.
     public interface Coordinators {
-        /// NONE or why not, for each of `partitions`. With `adds` they become part of the transaction, otherwise
-        /// they have to be.
+        /// Returns the error code for each of `partitions`. With `adds` they are added to the transaction;
+        /// otherwise they must be part of it already.
         CompletableFuture<Map<TopicPartition, Errors>> ask(Writer writer, Set<TopicPartition> partitions, boolean adds);
     }
 
-    /// Who writes, in which transaction.
+    /// A transactional producer.
     public record Writer(String transactionalId, long producerId, short epoch) {}
 
-    /// A producer that is fenced and its successor have the same id: what is said of one is not meant for the other.
+    /// Includes the epoch, because a fenced producer and its successor share a producer id but not a result.
     private record Key(Partition partition, Writer writer) {}
 
     private final Coordinators coordinators;
 
-    /// Those that wait for the coordinator's answer, the first ones first. Guarded by this.
+    /// The appends that wait for the coordinator's response, oldest first. Guarded by this.
     private final Map<Key, Queue<Consumer<Errors>>> waiting = new HashMap<>();
 
     public TransactionVerifier(Coordinators coordinators) {
         this.coordinators = coordinators;
     }
 
-    /// Calls each of `entries` on its partition's lane: with NONE, and then it may append, or with what to tell the
-    /// producer. `adds`: the producer relies on that to make its partitions part of the transaction, as those do
-    /// whose transactions have an epoch each (transaction version 2).
+    /// Calls each of `entries` on its partition's lane: with NONE if it may append, or else with the error for the
+    /// producer. With `adds`, the partitions are added to the transaction, as producers of transaction version 2
+    /// expect.
     public void pass(Writer writer, boolean adds, Map<Partition, Consumer<Errors>> entries) {
         List<Partition> unknown = new ArrayList<>();
         entries.forEach((partition, entry) -> {
@@ -73,7 +75,7 @@ public final class TransactionVerifier {
             return EntryState.BEHIND_OTHERS;
         }
         PartitionView view = partition.view();
-        // Whoever does not lead refuses the records anyway.
+        // A replica that is not the leader rejects the records anyway.
         if (!view.leading() || view.log().isInTransaction(writer.producerId, writer.epoch)) return EntryState.OPEN;
         waiting.put(place, new ArrayDeque<>(List.of(entry)));
         return EntryState.FIRST;
@@ -94,7 +96,7 @@ public final class TransactionVerifier {
                 }));
     }
 
-    /// On whatever lane this runs, it must not fail, and those who wait must hear.
+    /// Never throws: this may run on any lane, and the waiting appends must get a result.
     private CompletableFuture<Map<TopicPartition, Errors>> answer(
             Writer writer, Set<TopicPartition> partitions, boolean adds) {
         try {
@@ -112,7 +114,7 @@ public final class TransactionVerifier {
         else letIn(new Key(partition, writer), error);
     }
 
-    /// One after the other, and those who come meanwhile.
+    /// Releases the waiting appends in order, including those that arrive meanwhile.
     private void letIn(Key place, Errors error) {
         for (Consumer<Errors> next = next(place); next != null; next = next(place)) next.accept(error);
     }

@@ -173,8 +173,8 @@ final class SettingValidator {
         String bare = ValueSuggestion.bare(value);
         return bare.equals(value.strip())
                 ? Optional.empty()
-                : Optional.of(invalid + "quotes and a trailing comment would become part of the value; write " + key.name()
-                        + "=" + bare);
+                : Optional.of(invalid + "quotes and a trailing comment would become part of the value; write "
+                        + key.name() + "=" + bare);
     }
 
     private void lookAtUnknown(RawSetting setting) {

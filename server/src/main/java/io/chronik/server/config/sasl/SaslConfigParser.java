@@ -99,10 +99,10 @@ public final class SaslConfigParser {
         List<String> audience = own.list("sasl.oauthbearer.expected.audience");
         if (issuer.isEmpty() && !own.flag("sasl.oauthbearer.allow.unverified.issuer"))
             problems.add("OAUTHBEARER needs sasl.oauthbearer.expected.issuer; set it to the iss claim of your"
- + " identity provider's tokens");
+                    + " identity provider's tokens");
         if (audience.isEmpty() && !own.flag("sasl.oauthbearer.allow.unverified.audience"))
             problems.add("OAUTHBEARER needs sasl.oauthbearer.expected.audience; set it to the aud claim of the"
- + " tokens issued for this cluster");
+                    + " tokens issued for this cluster");
         if (keys == null) return null;
         boolean https = "https".equalsIgnoreCase(keys.getScheme());
         if (!https && !tls.isEmpty())

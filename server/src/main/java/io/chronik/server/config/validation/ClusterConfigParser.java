@@ -190,7 +190,8 @@ public final class ClusterConfigParser {
                         + ", which nodes on other machines cannot reach; use an address that they can reach");
         });
         if (internal.port() == own.port() && !own.isLocal() && internal.isLocal())
-            problems.add("the internal listener is on " + internal + ", which other machines cannot reach; set chronik.internal.listener (--internal) to " + own
+            problems.add("the internal listener is on " + internal
+                    + ", which other machines cannot reach; set chronik.internal.listener (--internal) to " + own
                     + " and chronik.insecure.listener.allow=true");
     }
 
@@ -205,7 +206,7 @@ public final class ClusterConfigParser {
             if (told.isLocal() && !isPublished)
                 problems.add("listener " + client.name() + ": the other nodes would send clients to " + told
                         + ", which only this machine can reach; set --listen (or advertised.listeners) to an"
- + " address of this machine that clients use, and chronik.insecure.listener.allow=true");
+                        + " address of this machine that clients use, and chronik.insecure.listener.allow=true");
         }
     }
 

@@ -51,7 +51,8 @@ public final class DynamicConfigValidator {
             Optional<UpdateMode> mode = catalog.updateMode(change.name());
             if (mode.isEmpty() || change.operation() == AlterConfigOp.OpType.DELETE) continue;
             if (!name.isEmpty() && ONLY_FOR_ALL_NODES.contains(change.name()))
-                return invalid(change.name() + " is the same for all nodes; set it as a cluster-wide default (--entity-default)");
+                return invalid(change.name()
+                        + " is the same for all nodes; set it as a cluster-wide default (--entity-default)");
             if (mode.get() == UpdateMode.READ_ONLY) fixed.add(change.name());
             else if (mode.get() == UpdateMode.PER_NODE && name.isEmpty()) onlyForOne.add(change.name());
         }

@@ -217,8 +217,9 @@ public final class ListenerConfigParser {
     private void checkKeys(String name) {
         NodeSettings own = settings.ofListener(name);
         if (!own.isSet("ssl.keystore.location") && !own.isSet("ssl.keystore.certificate.chain"))
-            problems.add("listener " + name + " needs a certificate; set ssl.keystore.location to a PEM, PKCS12 or JKS file that"
- + " contains the certificate and its private key");
+            problems.add("listener " + name
+                    + " needs a certificate; set ssl.keystore.location to a PEM, PKCS12 or JKS file that"
+                    + " contains the certificate and its private key");
     }
 
     /// Nobody can use it without a certificate or a login, nor listen to those who do.
@@ -278,8 +279,9 @@ public final class ListenerConfigParser {
                 problems.add("advertised.listeners names " + name + ", which is not one of listeners ("
                         + String.join(", ", bound.keySet()) + "); add it there or remove it here");
             if (!HOST_NAME.matcher(address.host()).matches())
-                problems.add("advertised.listeners: " + address.host() + " is not a host name, and variables are not expanded here; write the name itself, or"
- + " ${env:NAME} with a config provider");
+                problems.add("advertised.listeners: " + address.host()
+                        + " is not a host name, and variables are not expanded here; write the name itself, or"
+                        + " ${env:NAME} with a config provider");
             else if (address.isWildcard() && !address.host().isEmpty())
                 problems.add("advertised.listeners: clients cannot connect to " + address
                         + "; use a host and port that they can reach");

@@ -21,7 +21,8 @@ final class SecurityModeValidator {
                 change.name().equals(SecurityMode.NAME) || change.name().equals(AUTHORITIES);
         if (!ofCluster) return Optional.empty();
         if (!name.isEmpty())
-            return Optional.of(change.name() + " is the same for all nodes; set it as a cluster-wide default (--entity-default)");
+            return Optional.of(
+                    change.name() + " is the same for all nodes; set it as a cluster-wide default (--entity-default)");
         if (change.operation() != AlterConfigOp.OpType.SET || !SecurityMode.REQUIRED.equals(change.value()))
             return Optional.empty();
         List<Integer> without = image.nodes().keySet().stream()
@@ -30,6 +31,7 @@ final class SecurityModeValidator {
                 .toList();
         return without.isEmpty()
                 ? Optional.empty()
-                : Optional.of("nodes " + without + " have no certificate and would be locked out; run `chronik security init` again");
+                : Optional.of("nodes " + without
+                        + " have no certificate and would be locked out; run `chronik security init` again");
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.server.net.frame;
 
-/// What arrived is not a frame that this listener takes; the connection ends. The message is constant text for the log.
+/// The peer sent bytes that are not a valid frame for this listener, and the connection is closed. The message is
+/// constant text for the log.
 public final class BadFrame extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +16,8 @@ public final class BadFrame extends Exception {
         return declaredBytes;
     }
 
-    /// A first word that is text or a TLS record has its own name: the usual cause is a wrong port or protocol.
+    /// Recognizes an HTTP request or a TLS record in the size prefix, because the usual cause of a bad size is a
+    /// wrong port or protocol.
     public static BadFrame size(int declaredBytes) {
         if ((declaredBytes >>> 24) == 0x16 && (declaredBytes >>> 16 & 0xff) == 0x03)
             return new BadFrame("TLS ClientHello on a plaintext listener", declaredBytes);

@@ -8,24 +8,24 @@ import java.util.ArrayDeque;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
-/// Cuts the bytes of one connection into frames: `size int32 | size bytes`. Runs on the connection's event loop.
+/// Splits the bytes of one connection into frames: `size int32 | size bytes`. Runs on the connection's event loop.
 ///
-/// Memory follows what has arrived, never what was declared. A frame that lies whole in a read buffer is a slice of
-/// it. A longer one is gathered in a buffer of its own, at most `GROWTH` times what has arrived of it and of the one
-/// before, into which the socket then reads directly (see [#receiveBuffer]); the frame is contiguous when it is
-/// complete.
+/// Memory is allocated for the bytes that have arrived, never for the declared size. A frame that fits in one read
+/// buffer is a slice of that buffer. A longer frame is gathered in a buffer of its own, into which the socket then
+/// reads directly (see [#receiveBuffer]). That buffer is at most `GROWTH` times the bytes received of this frame
+/// and the previous one. A complete frame is always contiguous.
 public final class FrameReader {
     private static final int GROWTH = 8;
     private static final int SIZE_UNKNOWN = -1;
 
-    /// A whole frame without its size; the taker releases both.
+    /// A complete frame without its size prefix. The receiver releases both the bytes and the grant.
     public record Frame(ByteBuf bytes, MemoryBudget.Grant grant) {
         public void release() {
             bytes.release();
             grant.release();
         }
 
-        /// Its bytes, after its release.
+        /// Copies the bytes and releases the frame.
         public byte[] taken() {
             try {
                 return ByteBufUtil.getBytes(bytes);
@@ -40,11 +40,11 @@ public final class FrameReader {
     private MemoryBudget budget;
     private boolean wholeFramesPass;
     private final ByteBufAllocator allocator;
-    /// Read buffers with bytes not yet looked at; more than one only while the connection is paused.
+    /// Read buffers with unprocessed bytes. There is more than one only while the connection is paused.
     private final ArrayDeque<ByteBuf> input = new ArrayDeque<>(2);
 
     private int size = SIZE_UNKNOWN;
-    /// Of the frame before.
+    /// The size of the previous frame.
     private int sizeBefore;
 
     private int sizeWord;
@@ -58,7 +58,7 @@ public final class FrameReader {
         this(settings.maxRequestBytes(), settings.maxOtherRequestBytes(), budget, allocator);
     }
 
-    /// For answers: frames up to `maxBytes`, whatever is in them.
+    /// For responses: accepts frames of any API up to `maxBytes`.
     public FrameReader(int maxBytes, MemoryBudget budget, ByteBufAllocator allocator) {
         this(maxBytes, maxBytes, budget, allocator);
     }
@@ -71,20 +71,21 @@ public final class FrameReader {
         this.allocator = allocator;
     }
 
-    /// The longest frame of those that begin from now on.
+    /// Sets the size limit for later frames.
     public void limit(int maxBytes) {
         maxRequestBytes = maxBytes;
     }
 
-    /// Where the memory for frames comes from that begin from now on. `wholeFramesPass`: those that have arrived whole
-    /// are taken even when there is no more.
+    /// Sets the budget for later frames. With `wholeFramesPass`, a frame that has arrived completely is accepted
+    /// even when the budget is exhausted.
     public void takeMemoryFrom(MemoryBudget other, boolean wholeFramesPass) {
         budget = other;
         this.wholeFramesPass = wholeFramesPass;
     }
 
-    /// Takes over `bytes`, a read buffer or the one from [#receiveBuffer] with more in it.
-    @SuppressWarnings("ReferenceEquality") // Buffers compare by content; the very one is meant.
+    /// Takes ownership of `bytes`: either a new read buffer, or the buffer from [#receiveBuffer] with more bytes in
+    /// it.
+    @SuppressWarnings("ReferenceEquality") // Buffers compare by content, but this needs identity.
     public void offer(ByteBuf bytes) {
         if (bytes == partial || !bytes.isReadable()) bytes.release();
         else input.add(bytes);
@@ -102,7 +103,7 @@ public final class FrameReader {
         return partial == null ? 0 : partial.writableBytes();
     }
 
-    /// What the socket has is not what is offered here.
+    /// Disables direct reads into frames, because the socket's bytes must be decrypted first.
     public void behindTls() {
         fromSocket = false;
     }
@@ -112,7 +113,7 @@ public final class FrameReader {
         return sizeWordBytes > 0 || size != SIZE_UNKNOWN;
     }
 
-    /// The last [#next] gave nothing because the memory budget is used up.
+    /// Whether the last [#next] returned null because the memory budget is exhausted.
     public boolean blocked() {
         return blocked;
     }
@@ -137,7 +138,7 @@ public final class FrameReader {
         }
     }
 
-    /// Gives back everything held.
+    /// Releases all buffers and grants.
     public void close() {
         for (ByteBuf bytes; (bytes = input.poll()) != null; ) bytes.release();
         if (partial != null) partial.release();

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public final class FrameReceiveAllocator implements RecvByteBufAllocator {
     private static final RecvByteBufAllocator SMALL = new AdaptiveRecvByteBufAllocator(512, 2048, 32 * 1024);
 
-    /// Of a long frame behind TLS: few calls, and still in the processor's cache when they are decrypted.
+    /// The read size for a long frame over TLS: large enough for few system calls, small enough to stay in the CPU
+    /// cache until it is decrypted.
     private static final int ENCRYPTED_BYTES = 128 * 1024;
 
     private final FrameReader frames;
@@ -22,7 +23,7 @@ public final class FrameReceiveAllocator implements RecvByteBufAllocator {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // Netty's own way to make one; its replacement is not there yet.
+    @SuppressWarnings("deprecation") // Netty has no replacement for this method yet.
     public Handle newHandle() {
         return new FrameHandle((ExtendedHandle) SMALL.newHandle(), frames);
     }

@@ -5,8 +5,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.IntegerUnixChannelOption;
 
-/// While much of a frame is still to come, the kernel tells of it when a good piece has gathered, and not of each
-/// packet (`SO_RCVLOWAT`, Linux). On the connection's event loop.
+/// Raises `SO_RCVLOWAT` (Linux) while much of a frame is outstanding, so that the kernel wakes the event loop once
+/// per large chunk instead of once per packet. Runs on the connection's event loop.
 public final class LowWaterMark {
     private static final int SOL_SOCKET = 1;
     private static final int SO_RCVLOWAT = 18;
@@ -15,7 +15,7 @@ public final class LowWaterMark {
 
     private static final int PIECE_BYTES = 64 << 10;
 
-    /// So much of what is awaited may have left the socket already, in a TLS record that is not whole.
+    /// Up to this many of the awaited bytes may have been read already, as part of an incomplete TLS record.
     private static final int RECORD_BYTES = 16 << 10;
 
     private final Channel channel;

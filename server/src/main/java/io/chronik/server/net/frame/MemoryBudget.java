@@ -6,11 +6,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The memory that request frames of all connections share. A grant is given while less than the limit is used, so the
-/// limit is exceeded by at most one frame per event loop.
+/// The memory that the request frames of all connections share. A grant is given while usage is below the limit, so
+/// the limit is exceeded by at most one frame per event loop.
 ///
-/// Unfinished frames could hold all of it and wait for each other. So when it is used up one frame, the *finisher*, may
-/// go on without limit until it is released: somebody always makes progress, and at most one frame is on top.
+/// Incomplete frames could hold the whole budget and deadlock. To prevent that, one frame, the *finisher*, may grow
+/// beyond an exhausted budget until it is released. So one connection always makes progress, at the cost of at most
+/// one extra frame.
 public final class MemoryBudget {
     private final long limitBytes;
     private final AtomicLong usedBytes = new AtomicLong();
@@ -30,7 +31,8 @@ public final class MemoryBudget {
         return usedBytes.get();
     }
 
-    /// For one connection, whose event loop is `loop`: `retry` runs there when it is worth asking again.
+    /// Creates the queue entry of one connection. `retry` runs on its event loop, `loop`, when memory may be
+    /// available.
     public Turn newTurn(Executor loop, Runnable retry) {
         return new Turn(loop, retry);
     }
@@ -44,7 +46,7 @@ public final class MemoryBudget {
         return usedBytes.get() < limitBytes || !finisherTaken.get();
     }
 
-    /// The place of one connection among those that wait for memory. On its event loop.
+    /// The entry of one connection in the queue for memory. Used on its event loop.
     public final class Turn implements Runnable {
         private final Executor loop;
         private final Runnable retry;
@@ -62,7 +64,7 @@ public final class MemoryBudget {
             wakeOne();
         }
 
-        /// Whoever was woken passes the turn on, used or not.
+        /// Wakes the next connection, whether or not this one took memory.
         @Override
         public void run() {
             queued = false;
@@ -76,7 +78,7 @@ public final class MemoryBudget {
         private int bytes;
         private boolean finisher;
 
-        /// Adds `more` bytes to this grant, or says no and changes nothing.
+        /// Adds `more` bytes to this grant, or returns false and changes nothing.
         boolean grow(int more) {
             if (!finisher && usedBytes.get() >= limitBytes) {
                 if (!finisherTaken.compareAndSet(false, true)) return false;
@@ -86,7 +88,7 @@ public final class MemoryBudget {
             return true;
         }
 
-        /// Adds them even when there are no more.
+        /// Adds the bytes even when the budget is exhausted.
         void take(int more) {
             usedBytes.addAndGet(more);
             bytes += more;

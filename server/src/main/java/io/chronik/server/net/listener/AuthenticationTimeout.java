@@ -8,17 +8,17 @@ import java.net.InetAddress;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// The time in which a connection has to say who it is: by its certificate, by a login or, where neither is needed, by
-/// asking for something. Until then it is one of the [UnauthenticatedConnections]. On its event loop, but for what
-/// those call.
+/// The deadline by which a new connection must authenticate, with a certificate or SASL. Where neither is required,
+/// it must send a request. Until then it is one of the [UnauthenticatedConnections]. Runs on the connection's event
+/// loop, except for the methods that [UnauthenticatedConnections] calls.
 final class AuthenticationTimeout implements UnauthenticatedConnections.Entry {
     private final KafkaConnection connection;
     private final NetworkResources shared;
     private boolean awaited;
-    /// The handshake is under way, which has a clock of its own.
+    /// The TLS handshake is in progress. It has a timeout of its own.
     private boolean inTls;
     private long endNs;
-    private boolean sentAway;
+    private boolean evicted;
 
     AuthenticationTimeout(KafkaConnection connection, NetworkResources shared) {
         this.connection = connection;
@@ -30,8 +30,8 @@ final class AuthenticationTimeout implements UnauthenticatedConnections.Entry {
         if (awaited) return;
         awaited = true;
         endNs = System.nanoTime() + MILLISECONDS.toNanos(shared.settings().authenticationTimeoutMs());
-        connection.takeMemoryFrom(shared.budgetOfStrangers(), true);
-        shared.strangers().add(this);
+        connection.takeMemoryFrom(shared.unauthenticatedBudget(), true);
+        shared.unauthenticated().add(this);
     }
 
     void extend(long byNs) {
@@ -42,7 +42,7 @@ final class AuthenticationTimeout implements UnauthenticatedConnections.Entry {
         return Math.max(1, NANOSECONDS.toMillis(endNs - System.nanoTime()));
     }
 
-    /// `enough`: no login is needed any more.
+    /// `enough`: no SASL authentication is required any more.
     void onPrincipal(KafkaPrincipal principal, boolean enough) {
         inTls = false;
         if (awaited && enough && !principal.equals(KafkaPrincipal.ANONYMOUS)) end();
@@ -58,7 +58,7 @@ final class AuthenticationTimeout implements UnauthenticatedConnections.Entry {
     }
 
     void onClosed() {
-        if (awaited) shared.strangers().remove(this);
+        if (awaited) shared.unauthenticated().remove(this);
         awaited = false;
     }
 
@@ -66,9 +66,10 @@ final class AuthenticationTimeout implements UnauthenticatedConnections.Entry {
         return awaited && !inTls && !connection.isHeld() && nowNs - endNs > 0;
     }
 
-    /// Whether others took its place. That has been told, whatever becomes of its handshake.
-    boolean isSentAway() {
-        return sentAway;
+    /// Whether the connection was evicted for a newer one. That has been logged, so its failed handshake need not
+    /// be.
+    boolean isEvicted() {
+        return evicted;
     }
 
     @Override
@@ -82,11 +83,12 @@ final class AuthenticationTimeout implements UnauthenticatedConnections.Entry {
     }
 
     @Override
-    public void sendAway() {
+    public void evict() {
         connection.client().eventLoop().execute(() -> {
             if (!awaited) return;
-            sentAway = true;
-            connection.reject("too many unauthenticated connections; this was the oldest from the address with the most");
+            evicted = true;
+            connection.reject(
+                    "too many unauthenticated connections; this was the oldest from the address with the most");
         });
     }
 }

@@ -6,11 +6,11 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What is to run when a connection has closed. Any thread; events run outside the lock, each once.
+/// The callbacks to run when a connection closes. Thread-safe; each callback runs once, outside the lock.
 final class CloseEvents {
     private static final Logger LOG = LoggerFactory.getLogger(CloseEvents.class);
 
-    /// A registration is its own identity: the same event may be registered twice.
+    /// Compared by identity, because the same callback may be registered twice.
     private final class Registration implements CloseEvent {
         private final Runnable event;
 

@@ -3,13 +3,13 @@ package io.chronik.server.net.listener;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Answers on their way from any thread to one event loop. Whoever finds it empty wakes the loop; all who push until
-/// the loop comes by ride along: one wake-up for all the replies of a group commit.
-/// Bounded by the requests in flight.
+/// A lock-free stack that hands completed requests from any thread to one event loop. Only the push that finds the
+/// stack empty wakes the loop, so all responses of a group commit share one wake-up. Bounded by the requests in
+/// flight.
 final class CompletedRequests {
     private final AtomicReference<@Nullable InFlightRequest> top = new AtomicReference<>();
 
-    /// True: it was empty, so the loop must be woken.
+    /// Returns true if the stack was empty, in which case the caller must wake the loop.
     boolean push(InFlightRequest request) {
         InFlightRequest below;
         do {
@@ -19,7 +19,7 @@ final class CompletedRequests {
         return below == null;
     }
 
-    /// Everything pushed so far, latest first, linked by `below`.
+    /// Removes all requests and returns them newest first, linked by `below`.
     @Nullable
     InFlightRequest takeAll() {
         return top.getAndSet(null);

@@ -12,7 +12,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Who is at the other end of a connection, as far as it is known.
+/// The identity of a connection's peer: its address, principal, protocol and client software.
 final class ConnectedClient implements ClientConnection {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectedClient.class);
     private static final int MAX_SOFTWARE_CHARS = 64;

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Counts connections, in all and per address. Any thread.
+/// Enforces `max.connections` and `max.connections.per.ip`. Thread-safe.
 final class ConnectionLimits {
     private final int max;
     private final MaxConnectionsPerIp maxPerIp;
@@ -18,16 +18,16 @@ final class ConnectionLimits {
         this.maxPerIp = maxPerIp;
     }
 
-    /// Whether anybody may connect at all.
+    /// Whether new connections are accepted at all.
     boolean admits() {
         return admits;
     }
 
-    void admit(boolean anybody) {
-        admits = anybody;
+    void admit(boolean accepting) {
+        admits = accepting;
     }
 
-    /// True: counted until [#release].
+    /// Returns true if the connection is within the limits; it is then counted until [#release].
     boolean tryAcquire(InetAddress peer) {
         if (total.incrementAndGet() > max) {
             total.decrementAndGet();
@@ -49,7 +49,7 @@ final class ConnectionLimits {
         }
     }
 
-    /// Waits until there are none, at most `boundMs`.
+    /// Waits at most `boundMs` for all connections to close.
     synchronized void awaitNone(long boundMs) throws InterruptedException {
         long deadlineNs = System.nanoTime() + boundMs * 1_000_000L;
         for (long restMs = boundMs; total.get() > 0 && restMs > 0; ) {

@@ -25,29 +25,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// A port that speaks something else than Kafka's protocol, within TLS or plain: the first byte of a
-/// connection tells.
+/// A listener for a protocol other than Kafka's, such as HTTP. The first byte of a connection shows whether it uses
+/// TLS.
 ///
-/// It has an event loop of its own, so that it may open before all others and close after them, and takes no
-/// time from Kafka's clients.
+/// It has its own event loop, so it can open before the Kafka listeners and close after them, and takes no time
+/// from Kafka clients.
 public final class CustomProtocolListener implements AutoCloseable {
-    /// Who is there.
-    ///
-    /// @param maxConnections more are closed at once
-    /// @param helloMs for the TLS handshake
+    /// @param maxConnections further connections are closed immediately
+    /// @param helloMs the timeout of the TLS handshake
     public record Limits(int maxConnections, long helloMs) {}
 
-    /// What the port speaks.
+    /// The protocol that the listener serves.
     @FunctionalInterface
     public interface Protocol {
-        /// Adds its handlers to a new connection; those of TLS come before them when it is needed. Who speaks
-        /// plain where nothing but TLS is taken comes here too, to be told so.
+        /// Adds the protocol's handlers to a new connection. TLS handlers precede them where needed. A plaintext
+        /// connection gets here even when TLS is required, so that the protocol can explain the rejection.
         void serve(SocketChannel connection);
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(CustomProtocolListener.class);
-    /// For TLS to say its end to clients, which some do not read.
-    private static final long FAREWELL_MS = 200;
+    /// How long to wait for the TLS close_notify to be sent. Some clients do not read it.
+    private static final long CLOSE_NOTIFY_MS = 200;
 
     private final EventLoops loops;
     private final ChannelGroup open;
@@ -59,7 +57,7 @@ public final class CustomProtocolListener implements AutoCloseable {
         this.server = server;
     }
 
-    /// Binds and serves at once. Port 0 takes a free one.
+    /// Binds the address and starts to serve. Port 0 picks a free port.
     public static CustomProtocolListener open(
             String name,
             InetSocketAddress address,
@@ -72,10 +70,10 @@ public final class CustomProtocolListener implements AutoCloseable {
         ChannelGroup open = new DefaultChannelGroup(loops.next(), true);
         int max = limits.maxConnections;
         TlsHandshakeContext handshakes = new TlsHandshakeContext(encryption, refusals, limits.helloMs);
-        TlsHandshake.Owner anybody = new NoPrincipal(limits.helloMs);
+        TlsHandshake.Owner owner = new NoPrincipal(limits.helloMs);
         RateLimitedLogger tooMany = new RateLimitedLogger(LOG, Level.WARN);
         ServerBootstrap bootstrap = new ServerBootstrap()
-                // Who has said all it wants to say still gets its answer.
+                // A client that has shut down its output still gets its response.
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
@@ -97,7 +95,7 @@ public final class CustomProtocolListener implements AutoCloseable {
                                     .pipeline()
                                     .addLast(new TlsDetector(
                                             Encryption.Mode.ACCEPTED,
-                                            new TlsHandshake(handshakes, name, peer.getAddress(), anybody)));
+                                            new TlsHandshake(handshakes, name, peer.getAddress(), owner)));
                         protocol.serve(connection);
                     }
                 });
@@ -109,7 +107,7 @@ public final class CustomProtocolListener implements AutoCloseable {
         }
     }
 
-    /// Who it is the port's protocol finds out.
+    /// The protocol authenticates the client itself.
     private record NoPrincipal(long onBegin) implements TlsHandshake.Owner {
         @Override
         public void onAuthenticated(KafkaPrincipal principal) {}
@@ -120,18 +118,18 @@ public final class CustomProtocolListener implements AutoCloseable {
         }
     }
 
-    /// The address it has, with the port chosen when port 0 was asked for.
+    /// The bound address, with the actual port if port 0 was requested.
     public InetSocketAddress address() {
         return (InetSocketAddress) server.localAddress();
     }
 
-    /// Ends all connections, and takes no more.
+    /// Closes all connections and accepts no more.
     public void closeConnections() {
         server.close().awaitUninterruptibly();
         ChannelGroupFuture ended = open.close();
-        if (ended.awaitUninterruptibly(FAREWELL_MS)) return;
-        for (Channel deaf : open) {
-            ChannelHandlerContext tls = deaf.pipeline().context(SslHandler.class);
+        if (ended.awaitUninterruptibly(CLOSE_NOTIFY_MS)) return;
+        for (Channel unresponsive : open) {
+            ChannelHandlerContext tls = unresponsive.pipeline().context(SslHandler.class);
             if (tls != null) {
                 var _ = tls.close();
             }

@@ -10,7 +10,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The connections of one event loop: brings them the answers given on other threads, and looks at their deadlines.
+/// The connections of one event loop. Delivers the responses that other threads complete, and checks the
+/// connections' deadlines.
 final class EventLoopConnections {
     private final EventLoop loop;
     private final long sweepMs;
@@ -69,7 +70,7 @@ final class EventLoopConnections {
         touched.clear();
     }
 
-    /// The loop has ended, and all its connections with it.
+    /// The loop has stopped, and all its connections are closed.
     private static void discard(@Nullable InFlightRequest top) {
         for (InFlightRequest request = top; request != null; request = request.below) request.discard();
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// A request between its arrival and its turn to be answered. The handler's side is thread-safe; all else happens on
-/// the connection's event loop.
+/// A request from its arrival until its response is written. The methods that handlers call are thread-safe;
+/// everything else runs on the connection's event loop.
 final class InFlightRequest implements ClientRequest {
     private static final RateLimitedLogger FAILED =
             new RateLimitedLogger(LoggerFactory.getLogger(KafkaConnection.class), Level.ERROR);
@@ -40,7 +40,7 @@ final class InFlightRequest implements ClientRequest {
     private final long receivedNs;
     private final AtomicBoolean answered = new AtomicBoolean();
 
-    /// The frame, while the body's records point into it or it is not answered.
+    /// The frame, while it is retained until the request completes.
     private @Nullable Frame frame;
     /// Written before the request is handed to the event loop, read there.
     private @Nullable RequestOutcome reply;
@@ -48,7 +48,7 @@ final class InFlightRequest implements ClientRequest {
     private boolean handled;
     private long handledNs;
     private long answeredNs;
-    /// Link of [CompletedRequests].
+    /// The next entry in [CompletedRequests].
     @Nullable
     InFlightRequest below;
 
@@ -90,8 +90,8 @@ final class InFlightRequest implements ClientRequest {
         answer(RequestThreads.isCurrentThread() ? encoded(response) : new RequestOutcome.Body(response));
     }
 
-    /// Spares the event loop the encoding. A response that cannot be encoded is left to [ResponseQueue], which handles
-    /// that.
+    /// Encodes the response on this thread to spare the event loop. A response that cannot be encoded is left to
+    /// [ResponseQueue], which handles that case.
     private RequestOutcome encoded(AbstractResponse response) {
         if (header.apiKey() == ApiKeys.FETCH)
             return new RequestOutcome.Body(response); // It may refer to segment files.
@@ -146,7 +146,7 @@ final class InFlightRequest implements ClientRequest {
         return connection;
     }
 
-    /// Gives back everything, when the connection is gone; answered only.
+    /// Releases the frame and the response after the connection has closed.
     void discard() {
         releaseFrame();
         if (reply != null) reply.discard();
@@ -174,7 +174,7 @@ final class InFlightRequest implements ClientRequest {
         handledNs = nowNs;
     }
 
-    /// Spent in the handler's call; all of it until the answer, when that came first.
+    /// The time spent in the handler's call, or until the response if that came first.
     long localNs() {
         return (handled ? Math.min(handledNs, answeredNs) : answeredNs) - receivedNs;
     }
@@ -187,13 +187,13 @@ final class InFlightRequest implements ClientRequest {
         return answeredNs;
     }
 
-    /// On the event loop, once, after the answer: the frame's memory goes back.
+    /// Returns the frame's memory to the budget. Called once on the event loop, after the request has completed.
     void releaseFrame() {
         if (frame != null) frame.release();
         frame = null;
     }
 
-    /// The answer has reached the event loop: it may be sent when all before it are.
+    /// The response has reached the event loop, and can be sent once all earlier responses have been.
     void markReady() {
         ready = true;
     }

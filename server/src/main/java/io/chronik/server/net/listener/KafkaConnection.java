@@ -38,11 +38,12 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// One client's connection: frames in, requests to the handler, replies out in the order of the requests.
-/// Everything happens on its event loop, but what [ClientConnection] and [ClientRequest] offer to other threads.
+/// One client connection. It reads frames, passes requests to the handler, and sends the responses in request
+/// order. Everything runs on its event loop, except what [ClientConnection] and [ClientRequest] offer to other
+/// threads.
 ///
-/// Reading pauses while too many replies are unsent, the peer does not read its replies, the memory for requests is
-/// used up, or a request is being parsed or handled off the loop. Whatever ends a pause calls [#resume].
+/// Reading pauses while too many responses are unsent, the peer does not read its responses, the request memory is
+/// exhausted, or a request is being parsed or handled off the loop. Whatever ends a pause calls [#resume].
 final class KafkaConnection extends ChannelInboundHandlerAdapter implements ConnectionControl {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
     private static final RateLimitedLogger REJECTED = new RateLimitedLogger(LOG, Level.WARN);
@@ -51,13 +52,13 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     /// Larger frames are parsed off the event loop, except those of Produce and Fetch.
     private static final int LARGE_FRAME_BYTES = 64 * 1024;
 
-    /// How far the connection is; it only goes forward.
+    /// The connection's lifecycle. It only moves forward.
     private enum Stage {
-        /// Takes requests, unless it pauses.
+        /// Reads requests, unless it is paused.
         SERVING,
-        /// Takes no more, answers those it has, then closes.
+        /// Reads no more requests, responds to those in flight, then closes.
         DRAINING,
-        /// Gives back what is still answered.
+        /// Discards the responses that still complete.
         CLOSED
     }
 
@@ -72,23 +73,23 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     private final ThrottlePause pause;
     private final LowWaterMark lowWaterMark;
     private final Executor requestThreads;
-    final AuthenticationTimeout introduction;
+    final AuthenticationTimeout authenticationTimeout;
 
     private Stage stage = Stage.SERVING;
     private volatile boolean held;
     private @Nullable Consumer<byte[]> tokens;
-    /// Inside [#takeFrames], which may be called again by what it does.
+    /// True inside [#takeFrames], which can be re-entered.
     private boolean takingFrames;
     /// Tasks on the request threads that must end before the next frame is taken.
     private int tasksOffLoop;
-    /// When the frame that is awaited began; 0: none is.
+    /// When the incomplete frame began, or 0 if there is none.
     private long frameStartNs;
     private long lastActiveNs = System.nanoTime();
 
     KafkaConnection(
             ConnectedClient client,
             Channel channel,
-            ConnectionAuthenticator login,
+            ConnectionAuthenticator authenticator,
             RequestHandler handler,
             NetworkResources shared,
             EventLoopConnections loop,
@@ -103,9 +104,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         this.pause = new ThrottlePause(channel.eventLoop(), this::resume);
         this.lowWaterMark = new LowWaterMark(channel);
         this.requestThreads = shared.offLoop();
-        this.introduction = new AuthenticationTimeout(this, shared);
-        this.handler = login.wrap(this, handler);
-        if (mustSpeakTls || !this.handler.isAuthenticated()) introduction.begin(mustSpeakTls);
+        this.authenticationTimeout = new AuthenticationTimeout(this, shared);
+        this.handler = authenticator.wrap(this, handler);
+        if (mustSpeakTls || !this.handler.isAuthenticated()) authenticationTimeout.begin(mustSpeakTls);
     }
 
     ByteBufAllocator allocator() {
@@ -124,7 +125,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     @Override
     public void identify(KafkaPrincipal principal) {
         client.identify(principal);
-        introduction.onPrincipal(principal, handler.isAuthenticated());
+        authenticationTimeout.onPrincipal(principal, handler.isAuthenticated());
     }
 
     /// Any thread.
@@ -141,7 +142,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     /// Everything from now on, in both directions, passes through TLS.
     void onEncrypted() {
         client.onEncrypted();
-        introduction.begin(true);
+        authenticationTimeout.begin(true);
         frames.behindTls();
         replies.sendCopies();
     }
@@ -217,7 +218,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         fail(cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause);
     }
 
-    /// A reset by the peer is ordinary; anything else is a mistake of ours, and ends this connection only.
+    /// A reset by the peer is normal. Any other failure is a bug, and closes only this connection.
     private void fail(Throwable cause) {
         if (!(cause instanceof IOException))
             FAILED.line()
@@ -232,7 +233,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     public void handlerRemoved(ChannelHandlerContext context) {
         end();
         frames.close();
-        introduction.onClosed();
+        authenticationTimeout.onClosed();
         loop.remove(this);
         client.onClosed();
     }
@@ -243,7 +244,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         replies.flush();
     }
 
-    /// Takes frames as long as there are any and nothing speaks against it. Whoever calls flushes the replies.
+    /// Processes frames until there are none left or the connection must pause. The caller flushes the responses.
     private void takeFrames() {
         if (takingFrames) return;
         takingFrames = true;
@@ -271,7 +272,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         return held || tasksOffLoop > 0 || pause.isOn();
     }
 
-    /// Replies that wait only for a flush are sent first: they are not the peer's fault.
+    /// Flushes first, because responses that only wait for a flush do not mean that the peer is slow.
     private boolean mayTakeMore() {
         if (crowded()) replies.flush();
         return !crowded();
@@ -324,7 +325,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     }
 
     private void begin(InFlightRequest request) {
-        introduction.onRequest(request.header().apiKey(), handler.isAuthenticated());
+        authenticationTimeout.onRequest(request.header().apiKey(), handler.isAuthenticated());
         if (!request.isAnswered()) handle(request);
     }
 
@@ -416,7 +417,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         return request;
     }
 
-    /// A handler may throw an ApiException to answer with it; anything else it throws is a mistake of ours.
+    /// A handler may throw an ApiException to respond with that error. Any other exception is a bug.
     private void handle(InFlightRequest request) {
         try {
             handler.handle(request);
@@ -426,7 +427,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         request.onHandled(System.nanoTime());
     }
 
-    /// Any thread. An answer given while its request is being handled here needs no detour.
+    /// Thread-safe. A response given while its request is being handled on this loop is written directly.
     void onAnswered(InFlightRequest request) {
         if (channel.eventLoop().inEventLoop() && takingFrames) {
             if (acceptAnswer(request)) writeReady();
@@ -435,7 +436,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         }
     }
 
-    /// True: its turn has come, and [#sendReady] sends it with all that were accepted meanwhile.
+    /// Returns true if this response is next in order. [#sendReady] then sends it, with all that were accepted
+    /// meanwhile.
     boolean acceptAnswer(InFlightRequest request) {
         request.releaseFrame();
         if (stage != Stage.CLOSED) return replies.onAnswered(request);
@@ -468,16 +470,16 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         else if (!channel.config().isAutoRead()) resume();
     }
 
-    /// On the loop: takes no more requests, answers those it has, then closes.
+    /// Stops reading requests, responds to those in flight, then closes. On the event loop.
     void drain() {
         if (stage != Stage.CLOSED) stage = Stage.DRAINING;
         channel.config().setAutoRead(false);
         closeIfDrained();
     }
 
-    /// On the loop: this node serves nobody for now. Whoever waits for a change of the cluster has his answer first,
-    /// for another node could not tell him what became of it.
-    void sendAway() {
+    /// Closes the connection because this node has stopped serving clients. A client that waits for a metadata
+    /// change gets its response first, since no other node could tell it the outcome. On the event loop.
+    void disconnect() {
         if (replies.hasUnanswered(api -> api.forwardable)) drain();
         else close();
     }
@@ -508,12 +510,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
                 .addKeyValue("peer", client.peer().getHostAddress());
     }
 
-    /// Time limits may be as long as Long.MAX_VALUE: never. The last `pausedNs` do not count against the peer, because
-    /// the event loop did not run.
+    /// A timeout of Long.MAX_VALUE never expires. The last `pausedNs` do not count against the peer, because the
+    /// event loop did not run.
     void checkDeadlines(long nowNs, long pausedNs) {
-        introduction.extend(pausedNs);
+        authenticationTimeout.extend(pausedNs);
         if (frameStartNs != 0) frameStartNs += Math.min(pausedNs, nowNs - frameStartNs);
-        if (introduction.isLate(nowNs)) reject("timed out waiting for authentication or a first request");
+        if (authenticationTimeout.isLate(nowNs)) reject("timed out waiting for authentication or a first request");
         else if (frameStartNs != 0 && nowNs - frameStartNs > MILLISECONDS.toNanos(settings.frameMs()))
             reject("timed out waiting for the rest of a request");
         else if (replies.allAnswered() && nowNs - lastActiveNs > MILLISECONDS.toNanos(settings.idleMs())) {

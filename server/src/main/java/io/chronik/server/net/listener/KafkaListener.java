@@ -31,7 +31,7 @@ import org.slf4j.event.Level;
 
 /// A bound address that accepts Kafka clients.
 public final class KafkaListener {
-    private static final RateLimitedLogger REFUSED =
+    private static final RateLimitedLogger REJECTED =
             new RateLimitedLogger(LoggerFactory.getLogger(KafkaListener.class), Level.WARN);
     private static final Logger LOG = LoggerFactory.getLogger(KafkaListener.class);
 
@@ -85,7 +85,7 @@ public final class KafkaListener {
             long id,
             Function<EventLoop, EventLoopConnections> connectionsOf) {
         if (!(channel.remoteAddress() instanceof InetSocketAddress remote)) {
-            var _ = channel.close(); // It hung up before it was accepted.
+            var _ = channel.close(); // The peer closed the connection before it was accepted.
             return;
         }
         InetAddress peer = remote.getAddress();
@@ -94,21 +94,25 @@ public final class KafkaListener {
             return;
         }
         if (!shared.limits().tryAcquire(peer)) {
-            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection rejected: too many connections (max.connections or max.connections.per.ip)");
+            REJECTED.line()
+                    .addKeyValue("peer", peer.getHostAddress())
+                    .log("connection rejected: too many connections (max.connections or max.connections.per.ip)");
             var _ = channel.close();
             return;
         }
-        ConnectionAdmission.Result answer = security.admission().enter(peer);
+        ConnectionAdmission.Result admission = security.admission().enter(peer);
         shared.metrics().onConnections(name, 1);
         channel.closeFuture().addListener(_ -> {
             security.admission().leave(peer);
             shared.limits().release(peer);
             shared.metrics().onConnections(name, -1);
         });
-        if (answer.waitMs() > 0) slowDown(channel, answer);
-        if (!answer.accepted()) {
-            REFUSED.line().addKeyValue("peer", peer.getHostAddress()).log("connection rejected: the listener's connection limit or a connection rate quota is exceeded");
-            if (answer.waitMs() == 0) {
+        if (admission.waitMs() > 0) slowDown(channel, admission);
+        if (!admission.accepted()) {
+            REJECTED.line()
+                    .addKeyValue("peer", peer.getHostAddress())
+                    .log("connection rejected: the listener's connection limit or a connection rate quota is exceeded");
+            if (admission.waitMs() == 0) {
                 var _ = channel.close();
             }
             return;
@@ -125,7 +129,7 @@ public final class KafkaListener {
                             mode, new TlsHandshake(handshakes, name, peer, new InTls(connection, channel))));
         channel.pipeline().addLast(REQUESTS, connection);
         loop.add(connection);
-        if (!shared.limits().admits()) connection.close(); // Between the look above and now.
+        if (!shared.limits().admits()) connection.close(); // Admission may have stopped since the check above.
     }
 
     private record InTls(KafkaConnection connection, Channel channel) implements TlsHandshake.Owner {
@@ -133,7 +137,7 @@ public final class KafkaListener {
         public long onBegin() {
             connection.onEncrypted();
             channel.pipeline().addBefore(REQUESTS, "pieces", new ChunkedWriteHandler());
-            return connection.introduction.leftMs();
+            return connection.authenticationTimeout.leftMs();
         }
 
         @Override
@@ -143,31 +147,32 @@ public final class KafkaListener {
 
         @Override
         public boolean isEvicted() {
-            return connection.introduction.isSentAway();
+            return connection.authenticationTimeout.isEvicted();
         }
     }
 
-    /// The listener waits before it accepts the next one; or a client that is refused waits for its end.
-    private static void slowDown(Channel channel, ConnectionAdmission.Result answer) {
-        if (answer.accepted()) {
+    /// Pauses the listener after an accepted connection, or delays the close of a rejected one.
+    private static void slowDown(Channel channel, ConnectionAdmission.Result admission) {
+        if (admission.accepted()) {
             Channel server = channel.parent();
             server.config().setAutoRead(false);
-            var _ = server.eventLoop().schedule(() -> server.config().setAutoRead(true), answer.waitMs(), MILLISECONDS);
+            var _ = server.eventLoop()
+                    .schedule(() -> server.config().setAutoRead(true), admission.waitMs(), MILLISECONDS);
         } else {
             channel.config().setAutoRead(false);
             Runnable end = () -> {
                 var _ = channel.close();
             };
-            var _ = channel.eventLoop().schedule(end, answer.waitMs(), MILLISECONDS);
+            var _ = channel.eventLoop().schedule(end, admission.waitMs(), MILLISECONDS);
         }
     }
 
-    /// The address it has, with the port chosen when port 0 was asked for.
+    /// The bound address, with the actual port if port 0 was requested.
     public InetSocketAddress address() {
         return (InetSocketAddress) server.localAddress();
     }
 
-    /// Accepts no more; open connections stay.
+    /// Stops accepting connections. Open connections stay open.
     void stopAccepting() {
         server.close().awaitUninterruptibly();
     }

@@ -12,9 +12,9 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// Produce v0-v2: advertised, because old librdkafka reads the codecs of a broker from it, and refused, because these
-/// message formats are gone (KIP-896, KAFKA-18659). The classes of kafka-clients begin at v3, so this is the one
-/// response laid out by hand.
+/// Rejects Produce v0-v2, whose message formats Kafka has removed (KIP-896). These versions are still advertised,
+/// because old librdkafka derives a broker's compression codecs from them (KAFKA-18659). The classes of
+/// kafka-clients start at v3, so this is the only response that is encoded by hand.
 ///
 ///     v0-v2 request:  acks int16 | timeoutMs int32 | [topic string | [partition int32 | records bytes]]
 ///     v3 request:     transactionalId string(-1 = null), then as above
@@ -27,7 +27,7 @@ final class LegacyProduce {
         return header.apiKey() == ApiKeys.PRODUCE && header.apiVersion() >= 0 && header.apiVersion() < 3;
     }
 
-    /// `body` stands behind the header. The two bytes before it are overwritten, which makes the body one of v3.
+    /// `body` is positioned after the header. Overwrites the two preceding bytes, which turns it into a v3 body.
     static ProduceRequest parse(ByteBuffer body) throws RequestParser.BadRequest {
         int asV3 = body.position() - 2;
         body.putShort(asV3, (short) -1).position(asV3);

@@ -5,23 +5,23 @@ import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.tls.Encryption;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// What a listener puts before the requests of its connections. Immutable; any thread.
+/// The security configuration of a listener. Immutable.
 ///
-/// @param protocol what a connection speaks until it is known better
-/// @param encryption whether TLS comes first
-/// @param login who a client is, when its certificate does not say so
-/// @param admission who may connect
+/// @param protocol the protocol of a new connection, until a TLS handshake shows otherwise
+/// @param encryption whether connections use TLS
+/// @param authenticator authenticates clients with SASL
+/// @param admission limits the number and rate of connections
 public record ListenerSecurity(
         SecurityProtocol protocol,
         Encryption encryption,
         ConnectionAuthenticator authenticator,
         ConnectionAdmission admission) {
-    /// Nothing: everybody is anonymous, and every byte is taken as it comes.
+    /// Plaintext, with anonymous clients.
     public static final ListenerSecurity NONE =
             new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, ConnectionAuthenticator.NONE);
 
-    /// Anybody may connect.
-    public ListenerSecurity(SecurityProtocol protocol, Encryption encryption, ConnectionAuthenticator login) {
-        this(protocol, encryption, login, ConnectionAdmission.ANYBODY);
+    /// Without connection limits.
+    public ListenerSecurity(SecurityProtocol protocol, Encryption encryption, ConnectionAuthenticator authenticator) {
+        this(protocol, encryption, authenticator, ConnectionAdmission.ANYBODY);
     }
 }

@@ -5,32 +5,33 @@ import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.frame.MemoryBudget;
 import java.util.concurrent.Executor;
 
-/// What all connections of a process share.
+/// The resources that all connections of a [SocketServer] share.
 ///
-/// @param budget for the requests of those who are known
-/// @param budgetOfStrangers for those of all others, so that nobody waits for them
-/// @param limits of all connections
-/// @param offLoop runs what would take too long on an event loop
+/// @param budget the request memory of authenticated connections
+/// @param unauthenticatedBudget separate request memory, so that unauthenticated connections cannot block the
+///     others
+/// @param limits the connection counts
+/// @param offLoop runs work that would take too long on an event loop
 record NetworkResources(
         NetworkSettings settings,
         NetworkMeter metrics,
         MemoryBudget budget,
-        MemoryBudget budgetOfStrangers,
+        MemoryBudget unauthenticatedBudget,
         ConnectionLimits limits,
-        UnauthenticatedConnections strangers,
+        UnauthenticatedConnections unauthenticated,
         Executor offLoop) {
-    private static final int MAX_STRANGERS = 2_000;
-    private static final long MAX_STRANGERS_BYTES = 16L * 1024 * 1024;
+    private static final int MAX_UNAUTHENTICATED = 2_000;
+    private static final long MAX_UNAUTHENTICATED_BYTES = 16L * 1024 * 1024;
 
     NetworkResources(NetworkSettings settings, NetworkMeter metrics, Executor offLoop) {
         this(
                 settings,
                 metrics,
                 new MemoryBudget(settings.requestMemoryBytes()),
-                new MemoryBudget(Math.min(MAX_STRANGERS_BYTES, settings.requestMemoryBytes())),
+                new MemoryBudget(Math.min(MAX_UNAUTHENTICATED_BYTES, settings.requestMemoryBytes())),
                 new ConnectionLimits(settings.maxConnections(), settings.maxConnectionsPerIp()),
-                // There is always room for those who are known.
-                new UnauthenticatedConnections(Math.clamp(settings.maxConnections() / 2, 1, MAX_STRANGERS)),
+                // Always leave room for authenticated connections.
+                new UnauthenticatedConnections(Math.clamp(settings.maxConnections() / 2, 1, MAX_UNAUTHENTICATED)),
                 offLoop);
     }
 }

@@ -11,11 +11,11 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// From a frame to a request, with the classes of kafka-clients. Whatever is wrong with it becomes a [BadRequest].
+/// Parses a frame into a request with the classes of kafka-clients. Any failure becomes a [BadRequest].
 final class RequestParser {
     private RequestParser() {}
 
-    /// The connection ends; the text is for the log and holds nothing that the peer chose.
+    /// Closes the connection. The message is for the log, and contains nothing that the peer chose.
     static final class BadRequest extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -30,7 +30,8 @@ final class RequestParser {
             this.header = header;
         }
 
-        /// With what the header says, where there was one to read: so an operator finds the client.
+        /// Adds the header's fields to a log line, if the header could be parsed, so that an operator can find the
+        /// client.
         LoggingEventBuilder on(LoggingEventBuilder line) {
             LoggingEventBuilder reasoned = line.addKeyValue("reason", getMessage());
             if (header == null) return reasoned;
@@ -48,7 +49,7 @@ final class RequestParser {
         }
     }
 
-    /// An ApiVersions of an unknown version is not parsed: it is answered with an error in v0 (KIP-511).
+    /// An ApiVersions request of an unknown version is not parsed. It gets an error response in v0 (KIP-511).
     static AbstractRequest body(RequestHeader header, ByteBuffer rest, RequestHandler handler) throws BadRequest {
         ApiKeys api = header.apiKey();
         short version = header.apiVersion();

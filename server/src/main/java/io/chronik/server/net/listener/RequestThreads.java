@@ -46,7 +46,7 @@ final class RequestThreads implements Executor, AutoCloseable {
         try {
             pool.execute(work);
         } catch (RejectedExecutionException closed) {
-            work.run(); // The node is stopping: an accepted request is still answered, on this thread.
+            work.run(); // The node is stopping. Finish the accepted request on this thread.
         }
     }
 

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// The replies of one connection: they leave in the order of its requests, whatever the order of the answers.
-/// On the connection's event loop.
+/// Sends the responses of one connection in request order, whatever the order in which the requests complete. Runs
+/// on the connection's event loop.
 final class ResponseQueue {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseQueue.class);
     private static final RateLimitedLogger FAILED = new RateLimitedLogger(LOG, Level.ERROR);
@@ -29,15 +29,15 @@ final class ResponseQueue {
     private final ChannelFutureListener onSent;
     private final Runnable hangUp;
 
-    /// Requests whose reply has not been written, in order of arrival.
+    /// Requests whose response has not been written, in order of arrival.
     private final ArrayDeque<InFlightRequest> unanswered = new ArrayDeque<>();
-    /// Replies written but not yet taken by the socket.
+    /// Responses that were written to the channel, but not yet to the socket.
     private int unsent;
     private boolean unflushed;
     private boolean sendfile = true;
 
-    /// `onSent` hears of each reply that the socket has taken, or never will; `hangUp` ends the connection, when that
-    /// is the answer.
+    /// `onSent` is called when a response has been written to the socket, or has failed. `hangUp` closes the
+    /// connection.
     ResponseQueue(Channel channel, NetworkMeter metrics, ChannelFutureListener onSent, Runnable hangUp) {
         this.channel = channel;
         this.metrics = metrics;
@@ -48,22 +48,22 @@ final class ResponseQueue {
         };
     }
 
-    /// Its reply will leave after those of all requests before it.
+    /// The request's response will be sent after those of all earlier requests.
     void add(InFlightRequest request) {
         unanswered.add(request);
     }
 
-    /// Requests without a reply, and replies on their way to the socket.
+    /// The number of requests without a response, plus the responses not yet written to the socket.
     int size() {
         return unanswered.size() + unsent;
     }
 
-    /// From now on what is sent must pass through this process.
+    /// Disables sendfile, because the bytes must pass through TLS.
     void sendCopies() {
         sendfile = false;
     }
 
-    /// No request waits for its reply.
+    /// Whether no request is waiting for its response.
     boolean allAnswered() {
         return unanswered.isEmpty();
     }
@@ -73,13 +73,13 @@ final class ResponseQueue {
                 .anyMatch(request -> which.test(request.header().apiKey()));
     }
 
-    /// The request has its answer. True: its turn has come, so [#writeReady] has something to write.
+    /// Marks the request as complete. Returns true if it is next in order, so that [#writeReady] has work to do.
     boolean onAnswered(InFlightRequest request) {
         request.markReady();
         return unanswered.peek() == request;
     }
 
-    /// Writes what has its answer and nothing unanswered before it; [#flush] sends it.
+    /// Writes the responses that are next in order. [#flush] sends them.
     void writeReady() {
         for (InFlightRequest head; (head = unanswered.peek()) != null && head.ready(); ) {
             unanswered.remove();
@@ -93,7 +93,7 @@ final class ResponseQueue {
         channel.flush();
     }
 
-    /// The connection has ended: what was answered is given back, and nothing more is written.
+    /// Releases the completed responses after the connection has closed. Nothing more is written.
     void discard() {
         for (InFlightRequest request : unanswered) if (request.ready()) request.discard();
         unanswered.clear();
@@ -122,7 +122,7 @@ final class ResponseQueue {
                 System.nanoTime() - request.answeredNs());
     }
 
-    /// An answer that can't be written is a mistake of ours, of which the client is told as of any other.
+    /// A response that cannot be encoded is a bug, and the client gets UNKNOWN_SERVER_ERROR.
     private long writeBody(InFlightRequest request, AbstractResponse response) {
         try {
             return send(encode(request, response));
@@ -163,7 +163,7 @@ final class ResponseQueue {
         channel.write(lastPart).addListener(onSent);
     }
 
-    /// What was answered before is still sent.
+    /// Earlier responses are still sent.
     private void hangUp() {
         flush();
         hangUp.run();

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// All listeners of a process, with the limits that their connections share. Start here to read this package:
-/// [KafkaListener] accepts, [KafkaConnection] takes requests, which [FrameReader] has cut, and [ResponseQueue] sends
-/// the
-/// answers in their order, as [ResponseEncoder] builds them.
+/// The Kafka listeners of a process, with the limits that their connections share.
+///
+/// [KafkaListener] accepts connections. [KafkaConnection] parses the frames that a [FrameReader] delivers and calls
+/// the handler. [ResponseQueue] sends the responses in request order, encoded by [ResponseEncoder].
 public final class SocketServer {
     private static final long CLOSE_MS = 1000;
 
@@ -28,13 +28,13 @@ public final class SocketServer {
     private final List<KafkaListener> listeners = new CopyOnWriteArrayList<>();
     private final ConcurrentHashMap<EventLoop, EventLoopConnections> connections = new ConcurrentHashMap<>();
 
-    /// `loops` stays the caller's to close, after this.
+    /// The caller keeps ownership of `loops`, and closes them after this.
     public SocketServer(EventLoops loops, NetworkSettings settings, NetworkMeter metrics) {
         this.loops = loops;
         this.shared = new NetworkResources(settings, metrics, requestThreads);
     }
 
-    /// Binds and accepts at once; blocks for the bind only. Port 0 takes a free one.
+    /// Binds the address and starts to accept connections. Blocks only for the bind. Port 0 picks a free port.
     public KafkaListener listen(
             String name, InetSocketAddress address, ListenerSecurity security, RequestHandler handler)
             throws BindFailure {
@@ -50,17 +50,17 @@ public final class SocketServer {
 
     /// Bytes that request frames hold at this moment.
     public long requestMemoryBytes() {
-        return shared.budget().usedBytes() + shared.budgetOfStrangers().usedBytes();
+        return shared.budget().usedBytes() + shared.unauthenticatedBudget().usedBytes();
     }
 
-    /// False: sends everybody away, and whoever comes, until true. Who waits for a change of the cluster goes when
-    /// he has his answer. The ports stay bound.
-    public void admit(boolean anybody) {
-        shared.limits().admit(anybody);
-        if (!anybody) forEach(KafkaConnection::sendAway);
+    /// With false, closes all connections and rejects new ones until it is called with true. A client that waits
+    /// for a metadata change gets its response first. The ports stay bound.
+    public void admit(boolean accepting) {
+        shared.limits().admit(accepting);
+        if (!accepting) forEach(KafkaConnection::disconnect);
     }
 
-    /// Ends those that are not encrypted, after the answers that they wait for.
+    /// Closes all connections without TLS, after the responses to their requests in flight.
     public void closePlaintextConnections() {
         forEach(connection -> {
             SecurityProtocol protocol = connection.client().protocol();
@@ -69,8 +69,8 @@ public final class SocketServer {
         });
     }
 
-    /// Stops accepting and reading, waits up to `boundMs` until what is in flight is answered and sent, closes all
-    /// connections. Blocks; not for an event loop. Idempotent.
+    /// Stops accepting and reading, waits up to `boundMs` for the responses in flight, then closes all connections.
+    /// Idempotent. Blocks, so do not call it on an event loop.
     public void close(long boundMs) {
         listeners.forEach(KafkaListener::stopAccepting);
         try {

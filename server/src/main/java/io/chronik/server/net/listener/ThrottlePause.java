@@ -5,15 +5,15 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.netty.channel.EventLoop;
 
-/// A time in which a connection takes no requests, because its client has taken too much. On its event loop, but for
-/// [#begin].
+/// The time during which a connection processes no requests because its client has exceeded a quota. Used on the
+/// connection's event loop, except for [#begin].
 final class ThrottlePause {
     private final EventLoop loop;
     private final Runnable ended;
     private boolean on;
     private long untilNs;
 
-    /// `ended` runs when it is over, perhaps after the connection.
+    /// `ended` runs when the pause is over, possibly after the connection has closed.
     ThrottlePause(EventLoop loop, Runnable ended) {
         this.loop = loop;
         this.ended = ended;
@@ -23,7 +23,7 @@ final class ThrottlePause {
         return on;
     }
 
-    /// For `ms` from now on; one that lasts longer stays as it is. Any thread.
+    /// Pauses for the next `ms`. A longer pause that is in effect is not shortened. Thread-safe.
     void begin(long ms) {
         long wantedNs = System.nanoTime() + MILLISECONDS.toNanos(ms);
         if (loop.inEventLoop()) extend(wantedNs);

@@ -9,26 +9,27 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// The connections of which nobody knows yet who they are: they have not logged in or, where they need not, not asked
-/// for anything. When there are too many, the oldest goes of the address that has most of them: a crowd that never
-/// logs in has itself to blame, and who comes from elsewhere is left alone. Any thread.
+/// Bounds the connections that have not authenticated yet or, where no authentication is required, have not sent a
+/// request. Beyond the limit, it evicts the oldest connection of the IP address that has the most. So a flood from
+/// one address displaces only its own connections. Thread-safe.
 final class UnauthenticatedConnections {
-    /// One of them.
+    /// An unauthenticated connection.
     interface Entry {
         InetAddress peer();
 
-        /// Its login is being looked at, which nobody but this node can make faster.
+        /// Whether the node is checking its credentials. The client cannot speed that up, so others are evicted
+        /// first.
         boolean isHeld();
 
-        /// Any thread. It is no longer counted.
-        void sendAway();
+        /// Closes the connection, which is no longer counted. Thread-safe.
+        void evict();
     }
 
     private static final int MOST_PASSED_OVER = 16;
     private static final int NETWORK_BYTES = 8;
 
     private final int most;
-    /// Those of an address from the oldest on.
+    /// The connections of each address, oldest first.
     private final Map<Object, Set<Entry>> byOrigin = new HashMap<>();
 
     private int count;
@@ -43,35 +44,35 @@ final class UnauthenticatedConnections {
             if (!byOrigin.computeIfAbsent(origin(one), _ -> new LinkedHashSet<>())
                     .add(one)) return;
             if (++count <= most) return;
-            tooMany = oldestIdle(largestCrowd());
+            tooMany = oldestIdle(largestGroup());
             remove(tooMany);
         }
-        tooMany.sendAway();
+        tooMany.evict();
     }
 
     synchronized void remove(Entry one) {
         Object origin = origin(one);
-        Set<Entry> crowd = byOrigin.get(origin);
-        if (crowd == null || !crowd.remove(one)) return;
+        Set<Entry> group = byOrigin.get(origin);
+        if (group == null || !group.remove(one)) return;
         count--;
-        if (crowd.isEmpty()) byOrigin.remove(origin);
+        if (group.isEmpty()) byOrigin.remove(origin);
     }
 
-    private Set<Entry> largestCrowd() {
+    private Set<Entry> largestGroup() {
         Set<Entry> largest = Set.of();
-        for (Set<Entry> crowd : byOrigin.values()) if (crowd.size() > largest.size()) largest = crowd;
+        for (Set<Entry> group : byOrigin.values()) if (group.size() > largest.size()) largest = group;
         return largest;
     }
 
-    private static Entry oldestIdle(Set<Entry> crowd) {
-        Iterator<Entry> oldest = crowd.iterator();
+    private static Entry oldestIdle(Set<Entry> group) {
+        Iterator<Entry> oldest = group.iterator();
         Entry found = oldest.next();
         for (int passed = 0; found.isHeld() && oldest.hasNext() && passed < MOST_PASSED_OVER; passed++)
             found = oldest.next();
         return found;
     }
 
-    /// Whoever has one IPv6 address has all of its network.
+    /// IPv6 addresses are grouped by their /64 network, because one host usually controls all of it.
     private static Object origin(Entry one) {
         InetAddress peer = one.peer();
         return peer instanceof Inet6Address ? ByteBuffer.wrap(peer.getAddress(), 0, NETWORK_BYTES) : peer;

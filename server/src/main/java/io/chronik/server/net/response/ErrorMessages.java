@@ -4,14 +4,14 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import org.apache.kafka.common.protocol.Message;
 
-/// Messages about errors quote what the client has sent, and a name alone may be as long as any text of the protocol
-/// (32,767 bytes): then the answer can't be written.
+/// Truncates the error messages in a response. They quote client input, and one name can already be as long as the
+/// protocol's limit for a string (32,767 bytes), which would make the response impossible to encode.
 public final class ErrorMessages {
     private static final int MAX_CHARS = 1_000;
 
     private ErrorMessages() {}
 
-    /// Cuts every long `errorMessage` inside `message`. False: there was none.
+    /// Truncates every long `errorMessage` inside `message`. Returns false if there was none.
     public static boolean cut(Message message) {
         try {
             boolean cut = false;

@@ -7,11 +7,11 @@ import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// What becomes of a request whose work has failed.
+/// Builds the error response for a request that failed with an exception.
 public final class ErrorResponses {
     private ErrorResponses() {}
 
-    /// Futures wrap what went wrong.
+    /// Unwraps the exceptions of futures.
     public static Throwable causeOf(Throwable failure) {
         Throwable cause = failure;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)
@@ -19,7 +19,7 @@ public final class ErrorResponses {
         return cause;
     }
 
-    /// The error in the form that `request` has for it. The connection ends where it has none: a Produce with acks=0.
+    /// The error response of `request`. If the request has none (Produce with acks=0), the connection is closed.
     public static RequestOutcome of(AbstractRequest request, Throwable failure) {
         try {
             Throwable told = failure instanceof ApiException ? failure : new UnknownServerException("internal error");

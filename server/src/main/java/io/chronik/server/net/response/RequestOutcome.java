@@ -3,7 +3,7 @@ package io.chronik.server.net.response;
 import io.netty.buffer.ByteBuf;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// What becomes of a request, in its turn.
+/// What the connection does for a completed request when it is next in order.
 public sealed interface RequestOutcome {
     record Body(AbstractResponse response) implements RequestOutcome {}
 
@@ -14,7 +14,7 @@ public sealed interface RequestOutcome {
 
     record Close(String reason) implements RequestOutcome {}
 
-    /// Gives back what the reply holds, when it will not be sent.
+    /// Releases the buffers and file slices of a response that will not be sent.
     default void discard() {
         switch (this) {
             case Body(AbstractResponse response) -> ResponseSlices.close(response);

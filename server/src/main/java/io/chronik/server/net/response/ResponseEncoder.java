@@ -22,12 +22,14 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 
-/// Turns one response into the parts of its frame: buffers, and what stands for a piece of a file where records
-/// are slices of a segment. Records are not copied, but for slices without a file channel and short responses: a
-/// system call and a TCP segment for each part would cost more, and wake the reader for each.
+/// Encodes a response as a list of buffers and, where its records are slices of a segment, file regions.
+///
+/// Records are copied in only two cases: when a slice has no file channel, and when the response is short. For a
+/// short response, a system call and a TCP segment per part would cost more than the copy, and wake the reader each
+/// time.
 public final class ResponseEncoder implements Writable {
-    /// Buffers and, of a file, [SliceRegion]s or [SliceChunks] in order; the taker writes or releases them. `sizeBytes`
-    /// counts the whole frame.
+    /// Buffers, [SliceRegion]s and [SliceChunks] in order. The receiver writes or releases them. `sizeBytes` is the
+    /// size of the whole frame.
     public record Parts(List<Object> list, int sizeBytes) {}
 
     /// A response with fewer bytes of records is one buffer.

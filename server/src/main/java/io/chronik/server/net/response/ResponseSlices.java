@@ -6,7 +6,7 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 
-/// Finds the open file slices in a response that will not be sent (any more).
+/// Closes the file slices of a response that will not be sent.
 final class ResponseSlices {
     private ResponseSlices() {}
 
@@ -14,7 +14,7 @@ final class ResponseSlices {
         closeExcept(response, List.of());
     }
 
-    /// `taken` by identity: an encoder owns them already.
+    /// Skips the slices in `taken`, compared by identity, because an encoder owns them.
     static void closeExcept(AbstractResponse response, Collection<SliceRecords> taken) {
         if (!(response instanceof FetchResponse fetch)) return;
         for (FetchResponseData.FetchableTopicResponse topic : fetch.data().responses()) {
@@ -25,7 +25,7 @@ final class ResponseSlices {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // The very object is owned, not its equal.
+    @SuppressWarnings("ReferenceEquality") // Ownership is by identity.
     private static boolean contains(Collection<SliceRecords> taken, SliceRecords records) {
         for (SliceRecords one : taken) if (one == records) return true;
         return false;

@@ -9,11 +9,11 @@ import io.netty.util.ReferenceCounted;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 
-/// A slice of a segment file on its way into an encrypted connection: read piece by piece as the peer takes it, so that
-/// a slow reader holds one piece in memory and not the whole answer. Ends with the slice closed, sent or not. On the
-/// connection's event loop.
+/// Sends a slice of a segment file over TLS. It is read chunk by chunk as the peer consumes it, so a slow reader
+/// holds one chunk in memory instead of the whole response. The slice is closed at the end, whether or not it was
+/// sent. Runs on the connection's event loop.
 final class SliceChunks implements ChunkedInput<ByteBuf>, ReferenceCounted {
-    /// Eight TLS records: still in the processor's cache when they are encrypted.
+    /// Eight TLS records, which are still in the CPU cache when they are encrypted.
     private static final int PIECE_BYTES = 128 * 1024;
 
     private final FileChannel file;
@@ -65,7 +65,8 @@ final class SliceChunks implements ChunkedInput<ByteBuf>, ReferenceCounted {
         return sent;
     }
 
-    /// Netty closes it when it is sent, releases it when it never was, and does both when it was begun.
+    /// Netty closes a chunked input that was sent, releases one that was never started, and does both if it was
+    /// sent in part.
     @Override
     public void close() {
         if (closed) return;

@@ -4,7 +4,7 @@ import io.chronik.log.read.LogSlice;
 import io.netty.channel.DefaultFileRegion;
 import java.nio.channels.FileChannel;
 
-/// A slice of a segment file on its way into a socket with sendfile. Ends with the slice closed, sent or not; the
+/// Sends a slice of a segment file with sendfile. The slice is closed at the end, whether or not it was sent. The
 /// segment's channel belongs to the log and stays open.
 final class SliceRegion extends DefaultFileRegion {
     private final LogSlice slice;

@@ -5,20 +5,20 @@ import java.net.InetAddress;
 import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// Whether and how the connections of a listener are encrypted. Asked anew for each connection, so that it may change
-/// while the listener is open. Called on event loops: never blocks.
+/// The TLS policy of a listener. It is consulted for each new connection, so it can change while the listener is
+/// open. Called on event loops, so it must not block.
 public interface Encryption {
-    /// What a connection may speak.
+    /// Whether connections use TLS.
     enum Mode {
-        /// Plain bytes only.
+        /// Plaintext only.
         NEVER,
-        /// What it begins with: its first byte tells a TLS hello from a frame.
+        /// TLS or plaintext: the first byte distinguishes a TLS ClientHello from a Kafka frame.
         ACCEPTED,
         /// TLS only.
         REQUIRED
     }
 
-    /// Nothing is.
+    /// No TLS.
     Encryption NONE = new Encryption() {
         @Override
         public Mode mode() {
@@ -38,9 +38,9 @@ public interface Encryption {
 
     Mode mode();
 
-    /// The server's side for a connection that begins now; only while [#mode] is not `NEVER`.
+    /// The server context for a new connection. Available only while [#mode] is not `NEVER`.
     SslContext context();
 
-    /// Whose certificate the client has shown. An exception refuses the connection; its message is for the log.
+    /// The principal of the client's certificate. An exception rejects the connection, and its message is logged.
     KafkaPrincipal principal(SSLSession session, InetAddress peer, String listener);
 }

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Why a handshake failed, in the words of who has to mend it. JDK and BoringSSL say it in many ways.
+/// Translates the many TLS handshake errors of the JDK and BoringSSL into a reason that an operator can act on.
 public final class HandshakeFailure {
-    /// What a message may have in it, in small letters; the first that fits counts.
+    /// Lowercase fragments of exception messages, with their reasons. The first match wins.
     private static final List<Map.Entry<String, String>> MESSAGES = List.of(
             Map.entry(
                     "peer_did_not_return_a_certificate",
@@ -55,7 +55,7 @@ public final class HandshakeFailure {
     }
 
     private static @Nullable String known(Throwable cause) {
-        // The JDK begins with the name of the alert in brackets, also when it was sent from here.
+        // The JDK prefixes the name of the alert in parentheses, even when this side sent the alert.
         String message =
                 String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT).replaceFirst("^\\([a-z_]+\\) ", "");
         for (Map.Entry<String, String> one : MESSAGES) if (message.contains(one.getKey())) return one.getValue();

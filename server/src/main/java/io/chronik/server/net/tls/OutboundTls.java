@@ -4,9 +4,9 @@ import io.chronik.server.net.tls.Encryption.Mode;
 import io.netty.handler.ssl.SslContext;
 import javax.net.ssl.SSLSession;
 
-/// Whether and how the connections that this node opens are encrypted. Asked anew for each, on event loops.
+/// The TLS policy for connections that this node opens. It is consulted for each new connection, on event loops.
 public interface OutboundTls {
-    /// None is.
+    /// No TLS.
     OutboundTls NONE = new OutboundTls() {
         @Override
         public Mode mode() {
@@ -27,14 +27,15 @@ public interface OutboundTls {
         public void checkPeer(SSLSession session) {}
     };
 
-    /// `ACCEPTED`: what the other side takes is not known, so where one way fails the next attempt goes the other.
+    /// `ACCEPTED` means that the peer's policy is unknown, so attempts alternate between TLS and plaintext until
+    /// one works.
     Mode mode();
 
-    /// Which way is tried first while both may be.
+    /// Whether TLS is tried first in the mode `ACCEPTED`.
     boolean isPreferred();
 
     SslContext clientContext();
 
-    /// An exception ends the connection; its message is for the log.
+    /// Verifies the peer. An exception closes the connection, and its message is logged.
     void checkPeer(SSLSession session);
 }

@@ -6,8 +6,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
-/// The handshake of a connection that this node opened: what is behind it hears that the connection is open when the
-/// other side is known.
+/// Runs the TLS handshake of an outbound connection. Later handlers see the connection as active only after the
+/// peer's certificate has been verified.
 public final class OutboundTlsHandshake extends ChannelInboundHandlerAdapter {
     private final OutboundTls tls;
     private final RateLimitedLogger failures;
@@ -19,7 +19,7 @@ public final class OutboundTlsHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        // Not yet.
+        // Passed on when the handshake has succeeded.
     }
 
     @Override
@@ -31,8 +31,8 @@ public final class OutboundTlsHandshake extends ChannelInboundHandlerAdapter {
         }
         try {
             tls.checkPeer(context.pipeline().get(SslHandler.class).engine().getSession());
-        } catch (RuntimeException stranger) {
-            fail(context, stranger, String.valueOf(stranger.getMessage()));
+        } catch (RuntimeException untrusted) {
+            fail(context, untrusted, String.valueOf(untrusted.getMessage()));
             return;
         }
         context.fireChannelActive();

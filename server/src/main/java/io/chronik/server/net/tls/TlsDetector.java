@@ -8,14 +8,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
-/// Waits for what a connection begins with, and puts TLS in its own place or nothing.
+/// Inspects the first bytes of a connection, then replaces itself with a TLS handler or removes itself.
 ///
-/// A connection that does not say hello costs no more than its socket: the engine is made when the whole hello is
-/// there.
+/// The TLS engine is created only when the whole ClientHello has arrived, so a connection that sends nothing costs
+/// no more than its socket.
 public final class TlsDetector extends ByteToMessageDecoder {
     private static final int HANDSHAKE = 0x16;
     private static final int HEADER_BYTES = 5;
-    /// What a record may have, by RFC 8446.
+    /// The largest TLS record (RFC 8446).
     private static final int MAX_RECORD_BYTES = 16 * 1024 + 256;
 
     private final Mode mode;
@@ -38,7 +38,8 @@ public final class TlsDetector extends ByteToMessageDecoder {
         var timer = context.executor()
                 .schedule(
                         () -> {
-                            if (!context.isRemoved()) handshake.refuse(context, "timed out waiting for the TLS ClientHello");
+                            if (!context.isRemoved())
+                                handshake.reject(context, "timed out waiting for the TLS ClientHello");
                         },
                         handshake.maxMs(),
                         MILLISECONDS);
@@ -52,7 +53,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
             if (mode != Mode.REQUIRED) context.pipeline().remove(this);
             else {
                 bytes.skipBytes(bytes.readableBytes());
-                handshake.refuse(context, "the client sent plaintext, but this listener requires TLS");
+                handshake.reject(context, "the client sent plaintext, but this listener requires TLS");
             }
             return;
         }
@@ -61,7 +62,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
         int recordBytes = bytes.getUnsignedShort(bytes.readerIndex() + 3);
         if (recordBytes > MAX_RECORD_BYTES) {
             bytes.skipBytes(bytes.readableBytes());
-            handshake.refuse(context, "malformed TLS ClientHello");
+            handshake.reject(context, "malformed TLS ClientHello");
         } else if (bytes.readableBytes() >= HEADER_BYTES + recordBytes) handshake.begin(context);
     }
 }

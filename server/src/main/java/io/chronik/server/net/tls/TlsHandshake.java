@@ -7,16 +7,17 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// The way of one connection into TLS: it ends with a known client, or with one line in the log and a closed socket.
+/// The TLS handshake of one inbound connection. It ends either with the client's principal, or with one log line
+/// and a closed socket.
 public final class TlsHandshake extends ChannelInboundHandlerAdapter {
-    /// Whose connection it is.
+    /// The connection that the handshake belongs to.
     public interface Owner {
-        /// Before anything passes through TLS. Returns how long the handshake may take.
+        /// Called before any bytes pass through TLS. Returns the handshake's timeout in milliseconds.
         long onBegin();
 
         void onAuthenticated(KafkaPrincipal principal);
 
-        /// Whether it has been closed for a reason that was told.
+        /// Whether the connection was evicted, which has been logged already.
         boolean isEvicted();
     }
 
@@ -37,15 +38,15 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
         return shared.maxMs();
     }
 
-    /// In the place of the handler of `first`, which has the client's hello.
+    /// Replaces the handler of `first`, which holds the ClientHello, with a TLS handler.
     void begin(ChannelHandlerContext first) {
-        // Whatever becomes of it, this handler is removed at its end.
+        // This handler is removed when the handshake ends, whatever the outcome.
         first.pipeline().addAfter(first.name(), "handshake", this);
         SslHandler tls;
         try {
             tls = shared.encryption().context().newHandler(first.alloc());
         } catch (IllegalStateException notReady) {
-            refuse(first, String.valueOf(notReady.getMessage()));
+            reject(first, String.valueOf(notReady.getMessage()));
             return;
         }
         tls.setHandshakeTimeoutMillis(owner.onBegin());
@@ -59,7 +60,7 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
             return;
         }
         if (!completion.isSuccess()) {
-            refuse(context, HandshakeFailure.reason(completion.cause()));
+            reject(context, HandshakeFailure.reason(completion.cause()));
             return;
         }
         try {
@@ -70,14 +71,14 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
             owner.onAuthenticated(principal);
             context.pipeline().remove(this);
         } catch (RuntimeException e) {
-            refuse(context, String.valueOf(e.getMessage()));
+            reject(context, String.valueOf(e.getMessage()));
         }
     }
 
-    /// What follows a failed handshake has been told already.
+    /// Exceptions that follow a failed handshake are not logged again.
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        refuse(context, HandshakeFailure.reason(cause));
+        reject(context, HandshakeFailure.reason(cause));
     }
 
     @Override
@@ -86,8 +87,8 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
         else context.fireChannelRead(bytes);
     }
 
-    /// Once; later calls only close.
-    void refuse(ChannelHandlerContext context, String reason) {
+    /// Logs and counts only the first call. Later calls just close the connection.
+    void reject(ChannelHandlerContext context, String reason) {
         if (!over && !owner.isEvicted()) shared.refusals().add(peer, reason);
         over = true;
         var _ = context.close();

@@ -1,6 +1,6 @@
 package io.chronik.server.net.tls;
 
-/// What the TLS handshakes of a listener share.
+/// The state that all TLS handshakes of a listener share.
 ///
-/// @param maxMs for the first bytes to arrive
+/// @param maxMs how long to wait for the ClientHello
 public record TlsHandshakeContext(Encryption encryption, TlsRejections refusals, long maxMs) {}

@@ -7,13 +7,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Counts who does not get through TLS on one listener, and says why in the log.
+/// Counts and logs the connections of one listener that were rejected during the TLS handshake.
 public final class TlsRejections {
     private static final Logger LOG = LoggerFactory.getLogger(TlsRejections.class);
 
     private final String listener;
     private final NetworkMeter metrics;
-    /// Of its own: no other listener's fill it.
+    /// One per listener, so that the failures on one listener do not suppress those on another.
     private final RateLimitedLogger lines = new RateLimitedLogger(LOG, Level.WARN);
 
     public TlsRejections(String listener, NetworkMeter metrics) {

@@ -4,7 +4,7 @@ import io.chronik.log.disk.SystemError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/// A listener could not take its address. The message is one line that tells the operator what to do.
+/// A listener could not bind its address. The message is one line that tells the operator what to do.
 public final class BindFailure extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -3,8 +3,9 @@ package io.chronik.server.net.transport;
 import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
 
-/// A lane from which connections are opened, and on which all that happens to them is told.
+/// A lane that opens outbound connections and delivers their events.
 public interface Dialer extends Lane {
-    /// Begins to open one; never blocks, never tells anything before it returns. Host names are looked up anew.
+    /// Starts to connect. Never blocks, and delivers no event before it returns. Resolves the host name on each
+    /// call.
     OutboundConnection open(HostPort address, int maxFrameBytes, OutboundConnection.Events events);
 }

@@ -24,7 +24,7 @@ import java.net.UnknownHostException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/// The few threads that carry all connections, and the lanes. What runs on them never blocks.
+/// The Netty event loops, which serve all connections and run most lane events. Their tasks must never block.
 public final class EventLoops implements AutoCloseable {
     private final EventLoopGroup group;
     private final boolean epoll;
@@ -43,7 +43,7 @@ public final class EventLoops implements AutoCloseable {
         return start(threads, "chronik-loop", epoll);
     }
 
-    /// The same with threads of that name.
+    /// The same, with a given thread name.
     public static EventLoops start(int threads, String name) {
         return start(threads, name, Epoll.isAvailable());
     }
@@ -65,7 +65,7 @@ public final class EventLoops implements AutoCloseable {
         return () -> scheduled.cancel(false);
     }
 
-    /// One of the threads, to open connections from. `resolver` looks host names up, which may block.
+    /// Picks one of the threads for outbound connections. `resolver` runs the host name lookups, which may block.
     public Dialer dialer(Executor resolver) {
         return dialer(resolver, OutboundTls.NONE);
     }
@@ -83,7 +83,7 @@ public final class EventLoops implements AutoCloseable {
         return group.next();
     }
 
-    /// Blocks for the bind. Port 0 takes a free one.
+    /// Blocks until the address is bound. Port 0 picks a free port.
     public Channel bind(ServerBootstrap server, String listener, InetSocketAddress address) throws BindFailure {
         if (address.isUnresolved())
             throw BindFailure.of(listener, address, new UnknownHostException(address.getHostString()));
@@ -98,7 +98,8 @@ public final class EventLoops implements AutoCloseable {
         return bound.channel();
     }
 
-    /// Runs what was submitted, then ends the threads. Blocks up to two seconds; not for use on one of the threads.
+    /// Finishes the submitted tasks, then stops the threads. Blocks for up to two seconds, so do not call it on an
+    /// event loop.
     @Override
     public void close() {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);

@@ -29,9 +29,9 @@ final class NettyDialer implements Dialer {
     private final Class<? extends Channel> channelType;
     private final Executor resolver;
     private final OutboundTls tls;
-    /// Of its own, so that what is said of one node does not hide another.
+    /// One per dialer, so that the failures of one peer do not suppress those of another.
     private final RateLimitedLogger failures = new RateLimitedLogger(LOG, Level.WARN);
-    /// Whether the next connection tries the way that is not preferred. On the loop.
+    /// Whether the next connection tries the non-preferred choice of TLS or plaintext. Used on the loop.
     private boolean otherWay;
 
     NettyDialer(EventLoop loop, Class<? extends Channel> channelType, Executor resolver, OutboundTls tls) {
@@ -46,7 +46,7 @@ final class NettyDialer implements Dialer {
         try {
             loop.execute(() -> run(event));
         } catch (RejectedExecutionException e) {
-            run(event); // The loops have ended: what was accepted is still finished, on this thread.
+            run(event); // The loops have stopped. Finish the accepted work on this thread.
         }
     }
 
@@ -107,7 +107,7 @@ final class NettyDialer implements Dialer {
             case REQUIRED -> true;
             case ACCEPTED -> tls.isPreferred() != otherWay;
         };
-        otherWay = !otherWay; // Unless this one is answered.
+        otherWay = !otherWay; // Reset when this connection receives a response.
         ChannelFuture connecting = new Bootstrap()
                 .group(loop)
                 .channel(channelType)

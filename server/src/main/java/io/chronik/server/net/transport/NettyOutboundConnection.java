@@ -18,9 +18,9 @@ import io.netty.channel.ChannelInitializer;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// A [OutboundConnection] over a Netty channel; everything on its event loop.
+/// An [OutboundConnection] over a Netty channel. Everything runs on its event loop.
 ///
-/// Memory for answers needs no budget: what comes in is what this node asked for.
+/// Responses need no memory budget, because this node receives only what it has requested.
 final class NettyOutboundConnection extends ChannelInboundHandlerAdapter implements OutboundConnection {
     private final int maxFrameBytes;
     private final Events events;
@@ -36,7 +36,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter impleme
         this.events = events;
     }
 
-    /// `answered` runs when the other side has sent its first frame: so it takes what it was sent.
+    /// `answered` runs when the peer sends a frame, which shows that it accepts this choice of TLS or plaintext.
     ChannelHandler initializer(OutboundTls tls, RateLimitedLogger failures, Runnable answered) {
         onAnswered = answered;
         return new ChannelInitializer<>() {
@@ -85,7 +85,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter impleme
         close();
     }
 
-    /// The connection was not made.
+    /// Connecting failed.
     void failed(Throwable cause) {
         if (failure == null) failure = cause;
         tellClosed();

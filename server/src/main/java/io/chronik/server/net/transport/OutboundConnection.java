@@ -3,22 +3,24 @@ package io.chronik.server.net.transport;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// A connection that this node opened, as frames out and frames in. On its [Dialer]'s lane only.
+/// A connection that this node opened, which sends and receives frames. Use it only on its [Dialer]'s lane.
 public interface OutboundConnection {
-    /// Sends the bytes as one frame. What can not be sent ends the connection.
+    /// Sends the bytes as one frame. A failure to send closes the connection.
     void send(ByteBuffer frame);
 
-    /// Ends the connection, open or not; [Events#onClosed] is told later.
+    /// Closes the connection, whether or not it has opened. [Events#onClosed] follows later.
     void close();
 
-    /// What happens to it, told on the dialer's lane.
+    /// The connection's events, delivered on the dialer's lane.
     interface Events {
         void onOpen();
 
-        /// A frame without its size, valid until `release` is run, once, by any thread.
+        /// A frame without its size prefix. It is valid until `release` is run, which must happen once, on any
+        /// thread.
         void onFrame(ByteBuffer frame, Runnable release);
 
-        /// Once, and last. `failure` is why it could not be opened or broke; null when the peer has closed it.
+        /// The last event, delivered once. `failure` is why connecting failed or the connection broke, or null if
+        /// the peer closed it.
         void onClosed(@Nullable Throwable failure);
     }
 }

@@ -34,7 +34,7 @@ public final class MetadataDirectoryPermissions implements ImageListener {
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", e.toString())
                     .log("failed to restrict the permissions of the metadata directory; other users of this"
- + " machine can read the SCRAM credentials");
+                            + " machine can read the SCRAM credentials");
         }
     }
 }

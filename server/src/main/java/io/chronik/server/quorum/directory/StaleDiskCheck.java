@@ -53,8 +53,8 @@ public final class StaleDiskCheck {
                 .addKeyValue("end", log.endOffset())
                 .addKeyValue("once", once)
                 .log("the data directory is stale, perhaps restored from a backup: it lacks metadata that"
- + " this node had acknowledged. The node rejoins with a new directory id and copies the"
- + " missing data from the other nodes");
+                        + " this node had acknowledged. The node rejoins with a new directory id and copies the"
+                        + " missing data from the other nodes");
         return directory.reset();
     }
 

@@ -72,7 +72,10 @@ final class ImageSnapshots {
             client.createSnapshot(id, timestamp).ifPresent(writer -> write(writer, image));
         } catch (RuntimeException e) {
             // The log still has everything, so only the next start is slower; the next round tries again.
-            LOG.atWarn().setCause(e).addKeyValue("index", image.appliedIndex()).log("failed to write a metadata snapshot; will retry");
+            LOG.atWarn()
+                    .setCause(e)
+                    .addKeyValue("index", image.appliedIndex())
+                    .log("failed to write a metadata snapshot; will retry");
         } finally {
             written = true;
         }

@@ -41,8 +41,9 @@ record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
 
     private ElectionState read(ByteBuffer file) throws IOException {
         if (file.remaining() < HEADER_SIZE_BYTES || file.getInt() != crc(file)) {
-            throw new IOException(path + " is damaged: this node may have voted in the current epoch, so it cannot vote again;"
- + " restore the file from a backup");
+            throw new IOException(
+                    path + " is damaged: this node may have voted in the current epoch, so it cannot vote again;"
+                            + " restore the file from a backup");
         }
         short version = file.getShort();
         if (version < QuorumStateData.LOWEST_SUPPORTED_VERSION || version > QuorumStateData.HIGHEST_SUPPORTED_VERSION) {

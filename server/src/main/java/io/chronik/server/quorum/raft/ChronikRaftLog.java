@@ -303,8 +303,9 @@ public final class ChronikRaftLog implements RaftLog {
     public synchronized void truncateTo(long offset) {
         if (offset < highWatermark) {
             throw new IllegalArgumentException("the leader's metadata log ends at " + offset
-                    + ", below the offset " + highWatermark + " that this node knows to be committed: the disks of a majority have been lost or"
- + " restored to an older state");
+                    + ", below the offset " + highWatermark
+                    + " that this node knows to be committed: the disks of a majority have been lost or"
+                    + " restored to an older state");
         }
         log.truncateTo(offset);
     }

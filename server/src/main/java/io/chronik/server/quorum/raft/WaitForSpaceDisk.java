@@ -34,7 +34,8 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
         for (int failures = 0; ; failures++) {
             try {
                 T result = call.run();
-                if (failures > 0) LOG.atInfo().addKeyValue("file", path).log("disk space is available again; metadata writes resume");
+                if (failures > 0)
+                    LOG.atInfo().addKeyValue("file", path).log("disk space is available again; metadata writes resume");
                 return result;
             } catch (IOException e) {
                 if (!SystemError.isDiskFull(e) || isClosedAfterPause()) throw e;

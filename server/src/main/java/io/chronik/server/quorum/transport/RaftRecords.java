@@ -65,7 +65,8 @@ public final class RaftRecords {
         try {
             while (sink.buffer.hasRemaining()) {
                 int position = sink.buffer.position();
-                if (records.writeTo(sink, position, sink.buffer.remaining()) <= 0) throw new IOException("unexpected end of records");
+                if (records.writeTo(sink, position, sink.buffer.remaining()) <= 0)
+                    throw new IOException("unexpected end of records");
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the metadata log", e);

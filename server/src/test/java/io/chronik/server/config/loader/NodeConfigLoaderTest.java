@@ -464,8 +464,7 @@ class NodeConfigLoaderTest {
         NodeConfig config = loader.load(file, Map.of(), List.of(), StartFlags.NONE);
         assertThat(config.topics().partitions()).isEqualTo(3);
         assertThat(config.notices())
-                .containsExactly(
-                        "num.partitions is set twice: %s, line 3 overrides %s, line 1".formatted(file, file));
+                .containsExactly("num.partitions is set twice: %s, line 3 overrides %s, line 1".formatted(file, file));
     }
 
     /// What follows from a value that was refused by itself would only confuse.

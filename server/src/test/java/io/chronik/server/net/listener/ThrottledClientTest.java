@@ -2,8 +2,6 @@ package io.chronik.server.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.apache.kafka.common.security.auth.SecurityProtocol;
-import io.chronik.server.net.tls.Encryption;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
@@ -16,6 +14,7 @@ import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
+import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.transport.EventLoops;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +31,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Test;
 
 /// Clients that do not care for what they are told.
@@ -68,7 +68,8 @@ class ThrottledClientTest {
     }
 
     private static Duration timeFor(int requests, ClientQuotas limits, int acksOfAllButTheLast) throws Exception {
-        ListenerSecurity security = new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, limits.after(ConnectionAuthenticator.NONE));
+        ListenerSecurity security = new ListenerSecurity(
+                SecurityProtocol.PLAINTEXT, Encryption.NONE, limits.after(ConnectionAuthenticator.NONE));
         try (TestServer server = new TestServer(
                         EventLoops.start(1), NetworkSettings.defaults(), security, ThrottledClientTest::answer);
                 RawClient client = server.client()) {
@@ -95,7 +96,8 @@ class ThrottledClientTest {
     void whoKeepsANodeBusyGetsHisShareOfItsTime() throws Exception {
         // Given requests that take 10 ms each, of somebody who may take a fifth of a thread
         ClientQuotas limits = limits("request_percentage", 20);
-        ListenerSecurity security = new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, limits.after(ConnectionAuthenticator.NONE));
+        ListenerSecurity security = new ListenerSecurity(
+                SecurityProtocol.PLAINTEXT, Encryption.NONE, limits.after(ConnectionAuthenticator.NONE));
         long takenNs = Duration.ofMillis(10).toNanos();
         RequestHandler busy = request -> {
             while (System.nanoTime() - request.receivedNs() < takenNs) Thread.onSpinWait();

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class UnauthenticatedConnectionsTest {
     private static final int MOST = 4;
 
-    private final List<Entry> sentAway = new ArrayList<>();
-    private final UnauthenticatedConnections strangers = new UnauthenticatedConnections(MOST);
+    private final List<Entry> evicted = new ArrayList<>();
+    private final UnauthenticatedConnections unauthenticated = new UnauthenticatedConnections(MOST);
 
     private final class Peer implements Entry {
         private final InetAddress peer;
@@ -34,8 +34,8 @@ class UnauthenticatedConnectionsTest {
         }
 
         @Override
-        public void sendAway() {
-            sentAway.add(this);
+        public void evict() {
+            evicted.add(this);
         }
     }
 
@@ -45,7 +45,7 @@ class UnauthenticatedConnectionsTest {
 
     private Entry add(String address, boolean held) {
         Entry one = new Peer(address, held);
-        strangers.add(one);
+        unauthenticated.add(one);
         return one;
     }
 
@@ -56,9 +56,9 @@ class UnauthenticatedConnectionsTest {
         Entry next = add("10.0.0.2");
         add("10.0.0.3");
         add("10.0.0.4");
-        assertThat(sentAway).containsExactly(oldest);
+        assertThat(evicted).containsExactly(oldest);
         add("10.0.0.2");
-        assertThat(sentAway).containsExactly(oldest, next);
+        assertThat(evicted).containsExactly(oldest, next);
     }
 
     @Test
@@ -66,7 +66,7 @@ class UnauthenticatedConnectionsTest {
         add("10.0.0.1", true);
         Entry idle = add("10.0.0.1");
         for (int i = 2; i <= MOST; i++) add("10.0.0.1");
-        assertThat(sentAway).containsExactly(idle);
+        assertThat(evicted).containsExactly(idle);
     }
 
     @Test
@@ -76,17 +76,17 @@ class UnauthenticatedConnectionsTest {
         add("2001:db8:0:1::2");
         add("2001:db8:0:2::1");
         add("2001:db8:0:3::1");
-        assertThat(sentAway).containsExactly(oldest);
+        assertThat(evicted).containsExactly(oldest);
     }
 
     @Test
     void whoIsKnownOrGoneCountsNoMore() {
         for (int i = 0; i < 3 * MOST; i++) {
             Entry one = add("10.0.0.1");
-            strangers.remove(one);
-            strangers.remove(one);
+            unauthenticated.remove(one);
+            unauthenticated.remove(one);
         }
         for (int i = 0; i < MOST; i++) add("10.0.0.1");
-        assertThat(sentAway).isEmpty();
+        assertThat(evicted).isEmpty();
     }
 }
