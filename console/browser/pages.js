@@ -6,7 +6,7 @@ import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
 import { background, chronik, openPage, startCluster, startProxy } from "./stage.js";
 
-// Beside the browser a node may wait for a processor; none shall be taken for dead because of that.
+// Long timeouts, because a node may have to wait for a processor while the browser runs.
 const SETTINGS = [
   "offsets.topic.num.partitions=3",
   "transaction.state.log.num.partitions=3",
@@ -46,7 +46,7 @@ async function ask(method, path, data, headers) {
   return { status: answer.status(), ...(await answer.json()) };
 }
 
-/** Narrow and dark, then wide and light: nothing sticks out, and axe finds nothing serious. */
+/** Checks the page narrow and dark, then wide and light: nothing overflows, and axe finds no serious violation. */
 async function look(name) {
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
@@ -72,13 +72,13 @@ async function look(name) {
   }
 }
 
-test("the overview is small, comes from the node alone, and tells who falls behind", async () => {
+test("the overview is small, loads only from the node, and shows lagging groups", async () => {
   await open("");
   await see("Healthy");
   const files = await page.evaluate(() => performance.getEntriesByType("resource").map((each) => each.toJSON()));
   assert.ok(files.every((file) => file.name.startsWith(base)));
   assert.ok(files.reduce((sum, file) => sum + file.encodedBodySize, 0) < 500000);
-  await see(/demo-billing is \d+ min .* its lag grows/);
+  await see(/demo-billing is \d+ min .* its lag is growing/);
   await look("overview");
 });
 
@@ -113,7 +113,7 @@ test("a filter that is nearly right offers its correction", async () => {
   await see(/50 records · [\d,]+ searched/);
 });
 
-test("pages go on where the last has ended, both ways, and live records come by themselves", async () => {
+test("paging continues in both directions, and live records appear by themselves", async () => {
   const begins = (offset) =>
     cells("Offset")
       .first()
@@ -159,10 +159,10 @@ test("a group is reset with a preview, and that is undone", async () => {
   assert.deepEqual(offsets(await ask("GET", "groups/demo-billing")), offsets(before));
 });
 
-test("a topic is made and changed, and whatever its records hold stays text", async () => {
+test("a topic is created and changed, and its records are never rendered as markup", async () => {
   await open("topics?do=create");
   await fill("Name", "-odd._");
-  await fill("Settings, one a line", "max.message.bytes = 20000000");
+  await fill("Settings, one per line", "max.message.bytes = 20000000");
   await look("create");
   await confirm("Create");
   await see("There are no records here");
@@ -206,9 +206,9 @@ test("a topic is made and changed, and whatever its records hold stays text", as
   await cells("Partition").nth(1).waitFor();
   await look("partitions");
   await button("Delete").click();
-  assert.ok(await button("Delete for good").isDisabled());
+  assert.ok(await button("Delete permanently").isDisabled());
   await fill("Type -odd._ to confirm", "-odd._");
-  await confirm("Delete for good");
+  await confirm("Delete permanently");
   await see("demo-orders");
   await page.getByText("-odd._").waitFor({ state: "detached" });
 });
@@ -224,7 +224,7 @@ test("groups of any name open, and their commands keep them one word", async () 
       group,
     );
     assert.ok(command.includes(` -b ${process.env.CHRONIK_BOOTSTRAP.split(",")[0]} `), command);
-    assert.equal(await cells("Stands at").textContent(), "7");
+    assert.equal(await cells("Committed offset").textContent(), "7");
   }
   await look("odd-group");
 });
@@ -237,9 +237,9 @@ test("nodes are drained, and transactions aborted", async () => {
   await confirm("Stop draining");
   await button("Drain node 3").waitFor();
   await open("security");
-  await see("This cluster is open");
+  await see("This cluster is not secured");
   await open("transactions");
-  await see("There are none");
+  await see("There are no transactions");
   const writer = background(
     ["-P", "-b", process.env.CHRONIK_BOOTSTRAP, "-t", "demo-payments", "-X", "transactional.id=stuck"],
     "kcat",
@@ -253,7 +253,7 @@ test("nodes are drained, and transactions aborted", async () => {
   await page.getByText("Ongoing").waitFor({ state: "detached" });
 });
 
-test("in a secured cluster a user may do what the rules allow, and no more", async () => {
+test("in a secured cluster a user may do what the ACLs allow, and no more", async () => {
   chronik("security init");
   chronik("security finish");
   const { user: admin, password } = JSON.parse(chronik("security user set admin --generate -o json"));
@@ -269,11 +269,11 @@ test("in a secured cluster a user may do what the rules allow, and no more", asy
   await see("wrong password");
   await look("login");
   await logIn(admin, password);
-  await button("Set a user").click();
+  await button("Add or update a user").click();
   await fill("User", "ann");
   await fill("Password", "secret");
   await confirm("Save");
-  await button("Add a rule").click();
+  await button("Add an ACL").click();
   await fill("User", "ann");
   await fill("Name", "demo-orders");
   await confirm("Add");
@@ -329,7 +329,7 @@ test("the page says when a node is gone, another one or its own", async () => {
   chronik("dev kill 2");
   await see(/node 1 is not ready: .*(majority|controller)/);
   chronik("dev kill 1");
-  await see("does not answer. Trying again");
+  await see("is not responding. Trying again");
   startCluster(3, ...SETTINGS);
   await button("Log in").waitFor();
 });

@@ -81,9 +81,9 @@ await times(50, () =>
 report("heap after 50 pages, MB", [(await browser.send("Runtime.getHeapUsage")).totalSize / 1e6]);
 await page.goto(`http://${node.http}/#/topics/large?filter=refunded`);
 await page.getByRole("button", { name: "Cancel" }).click();
-await page.getByRole("button", { name: "Go on" }).click();
-await page.getByText(/\(1(\.\d+)? GB\) · [\d,]+ to go/).waitFor();
-await page.getByRole("button", { name: "Go on" }).click();
+await page.getByRole("button", { name: "Continue" }).click();
+await page.getByText(/\(1(\.\d+)? GB\) · [\d,]+ left/).waitFor();
+await page.getByRole("button", { name: "Continue" }).click();
 await page.getByText("5,000,000 searched").waitFor();
 
 // A page that is left open: its pauses are taken out.

@@ -1,4 +1,4 @@
-// A cluster of the distribution in a directory of its own, and a browser before it.
+// Starts a cluster from the distribution in a temporary directory, and a browser.
 import { execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
@@ -14,7 +14,7 @@ const children = [];
 export const chronik = (args, input) =>
   execFileSync(program, args.split?.(" ") ?? args, { cwd: directory, encoding: "utf8", input, stdio: "pipe" });
 
-/** Until this process ends. */
+/** Runs a command until this process ends. */
 export function background(args, other = program) {
   children.push(spawn(other, args, { cwd: directory, stdio: ["pipe", "ignore", "ignore"] }));
   children.at(-1).unref();

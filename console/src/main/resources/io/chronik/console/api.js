@@ -1,11 +1,11 @@
-// The routes under /v1.
+// Requests to the HTTP API under /v1.
 import { useEffect, useState } from "./view.js";
 
 const REFRESH_MS = 5000;
-const PATIENCE_MS = 45000;
+const TIMEOUT_MS = 45000;
 const TOKEN = "chronik-token";
 
-/** `session`: the visitor is another one. `change`: the cluster was changed from here. */
+/** Events: `session` when the user changes, and `change` after this page has changed the cluster. */
 export const news = new EventTarget();
 
 export function setToken(token) {
@@ -14,7 +14,7 @@ export function setToken(token) {
   news.dispatchEvent(new Event("session"));
 }
 
-/** A browser would take a name of dots for a step in the path, and proxies decode what is percent-encoded there. */
+/** Unusual names go into the query: browsers resolve `..` in a path, and proxies decode percent signs there. */
 export const pathOf = (kind, name, rest = "") =>
   /^(?!\.{1,2}$)[\w.-]+$/.test(name)
     ? `${kind}s/${name}${rest}`
@@ -24,47 +24,48 @@ export const addressOf = (path) => `${location.origin}${location.pathname}v1/${p
 
 const failure = (status, message) => Object.assign(new Error(message), { status });
 
-/** Whether asking again may help. */
-export const passes = (error) => error.status >= 429;
+/** Whether a retry may succeed. */
+export const isRetriable = (error) => error.status >= 429;
 
 /** The node's own errors are JSON. Anything else comes from a proxy. */
-async function failureOf(answer) {
-  const said = await answer.json().catch(() => null);
-  if (said?.error) return failure(said.needsLogin ? 401 : answer.status, String(said.error));
-  const reason = answer.status === 413 ? "accepts no request of this size" : `answers with status ${answer.status}`;
-  return failure(answer.status, `The proxy or node at ${location.host} ${reason}`);
+async function failureOf(response) {
+  const body = await response.json().catch(() => null);
+  if (body?.error) return failure(body.needsLogin ? 401 : response.status, String(body.error));
+  const reason =
+    response.status === 413 ? "does not accept a request of this size" : `responded with status ${response.status}`;
+  return failure(response.status, `The proxy or node at ${location.host} ${reason}`);
 }
 
 export async function request(method, path, { body, signal, as = "json" } = {}) {
   const token = sessionStorage.getItem(TOKEN);
-  const gone = () => Promise.reject(failure(503, `The node at ${location.host} does not answer`));
-  const answer = await fetch(addressOf(path), {
+  const gone = () => Promise.reject(failure(503, `The node at ${location.host} is not responding`));
+  const response = await fetch(addressOf(path), {
     method,
     // Authorization is left to the browser, which may need it for a proxy.
     headers: { "Chronik-Session": token ?? "none", ...(body && { "Content-Type": "application/json" }) },
     body: body && JSON.stringify(body),
     // A download takes as long as the network needs.
-    signal: AbortSignal.any([as !== "blob" && AbortSignal.timeout(PATIENCE_MS), signal].filter(Boolean)),
+    signal: AbortSignal.any([as !== "blob" && AbortSignal.timeout(TIMEOUT_MS), signal].filter(Boolean)),
   }).catch(gone);
-  if (answer.ok) return answer[as]().catch(gone);
-  const error = await failureOf(answer);
+  if (response.ok) return response[as]().catch(gone);
+  const error = await failureOf(response);
   if (error.status === 401 && token) setToken(null);
   throw error;
 }
 
 export async function change(method, path, body) {
-  const answer = await request(method, path, { body });
+  const response = await request(method, path, { body });
   news.dispatchEvent(new Event("change"));
-  return answer;
+  return response;
 }
 
-/** A page that nobody sees asks nothing. */
+/** Also waits until the tab is visible, so that a hidden page sends no requests. */
 export async function rest(ms) {
   await new Promise((done) => setTimeout(done, ms));
   if (document.hidden) await new Promise((done) => document.addEventListener("visibilitychange", done, { once: true }));
 }
 
-/** How often `type` has happened. */
+/** Counts the events of this `type`, so that a view renders again after each. */
 export function useNews(type, source = news) {
   const [count, setCount] = useState(0);
   useEffect(() => {
@@ -75,7 +76,7 @@ export function useNews(type, source = news) {
   return count;
 }
 
-/** `{ data, error }` of a path, kept fresh unless `once`: less often when that takes the node long. */
+/** Returns `{ data, error }` for a path. Refreshes it unless `once` is set, and less often if the node is slow. */
 export function useData(path, { once = false } = {}) {
   const [state, setState] = useState({});
   const changes = useNews("change");
@@ -89,10 +90,10 @@ export function useData(path, { once = false } = {}) {
           (error) => ({ error }),
         );
         if (end.signal.aborted) return;
-        const passing = got.error && passes(got.error);
-        setState((before) => ({ path, data: passing && before.path === path ? before.data : undefined, ...got }));
-        if (!passing && (once || got.error?.status === 403)) return;
-        await rest(passing ? 2000 : Math.min(Math.max(REFRESH_MS, 10 * (performance.now() - began)), 3 * REFRESH_MS));
+        const retriable = got.error && isRetriable(got.error);
+        setState((before) => ({ path, data: retriable && before.path === path ? before.data : undefined, ...got }));
+        if (!retriable && (once || got.error?.status === 403)) return;
+        await rest(retriable ? 2000 : Math.min(Math.max(REFRESH_MS, 10 * (performance.now() - began)), 3 * REFRESH_MS));
       }
     })();
     return () => end.abort();

@@ -1,4 +1,4 @@
-// The frame around all pages: navigation, keys, theme, and who is there.
+// The frame around all pages: navigation, keyboard shortcuts, theme and the current user.
 import { request, setToken, useData, useNews } from "./api.js";
 import { oneLine, setCommandSession } from "./format.js";
 import { Dialog, Opener } from "./forms.js";
@@ -36,11 +36,11 @@ addEventListener("keydown", (event) => {
 
 const Keys = () =>
   Dialog(
-    { title: "Keys" },
+    { title: "Keyboard shortcuts" },
     Facts({ ...Object.fromEntries(SECTIONS.map((each) => [each.title, `g ${each.key}`])), Filter: "/", Close: "Esc" }),
   );
 
-/** The button that changes it. */
+/** Applies the theme, and returns the button that switches it. */
 function useTheme() {
   const [chosen, choose] = useState(localStorage.getItem(THEME));
   useNews("change", DARK_SYSTEM);
@@ -60,7 +60,7 @@ function setAnonymous(wanted) {
 const mustLogIn = ({ user, login }) =>
   !user && (login === "required" || (login === "offered" && !sessionStorage.getItem(ANONYMOUS)));
 
-function Visitor(session) {
+function CurrentUser(session) {
   const logOut = () => request("DELETE", "session").finally(() => setAnonymous(false));
   return [
     session.readOnly && Toned("warn", "read-only"),
@@ -79,7 +79,7 @@ const Frame = view(() => {
   const session = useData("session", { once: true });
   setCommandSession(session.data);
   const section = SECTIONS.find((each) => each.path === first);
-  const page = (name === undefined ? section?.list : section?.detail) ?? (() => h1("There is no such page"));
+  const page = (name === undefined ? section?.list : section?.detail) ?? (() => h1("Page not found"));
   useLayoutEffect(() => {
     document.title = `${oneLine(name ?? section?.title ?? "?")} · Chronik`;
     document.querySelector("main").focus({ preventScroll: true });
@@ -94,9 +94,9 @@ const Frame = view(() => {
         SECTIONS.map((each) => [each.title, href([each.path])]),
         href([first]),
       ),
-      session.data && Visitor(session.data),
+      session.data && CurrentUser(session.data),
       useTheme(),
-      Opener("?", "keys", null, { "aria-label": "Keys" }),
+      Opener("?", "keys", null, { "aria-label": "Keyboard shortcuts" }),
     ),
     main(
       { tabIndex: -1 },
@@ -110,7 +110,7 @@ const Frame = view(() => {
   ];
 });
 
-// Nothing that one visitor has seen stays for the next.
+// A new key discards all state, so nothing that one user has seen remains for the next.
 const App = view(() => Frame({ key: useNews("session") }));
 const root = document.getElementById("app");
 root.replaceChildren();

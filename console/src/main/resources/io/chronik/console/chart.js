@@ -1,4 +1,4 @@
-// A figure, and its last quarter of an hour.
+// The current value of a metric, and a chart of its last 15 minutes.
 import { time } from "./format.js";
 import { Row } from "./parts.js";
 import { tags, useEffect, useLayoutEffect, useRef, useState, view } from "./view.js";
@@ -7,7 +7,7 @@ const { div, h2, section, span } = tags;
 const HEIGHT = 120;
 
 function options(box, format, onPoint) {
-  // The style sheet has the colours, for light and dark.
+  // The style sheet defines the colours for the light and the dark theme.
   const colour = (name) => () => getComputedStyle(box)[name];
   const axis = { stroke: colour("color"), ticks: { show: false }, font: "11px system-ui, sans-serif" };
   return {
@@ -39,7 +39,7 @@ function options(box, format, onPoint) {
   };
 }
 
-/** `steps` have `timeMs` and `field`. */
+/** Each of the `steps` has `timeMs` and the property that `field` names. */
 export const Chart = view(({ title, steps, field, format }) => {
   const box = useRef();
   const plot = useRef();

@@ -1,4 +1,4 @@
-// Numbers, times and others' text, for people and for shells.
+// Formats numbers, times and untrusted text, for people and for shell commands.
 const whole = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const short = new Intl.NumberFormat("en", { maximumSignificantDigits: 3, notation: "compact" });
 
@@ -19,7 +19,7 @@ export function span(seconds) {
   return seconds < 86400 ? `${of(3600)} h ${of(60, 3600)} min` : `${of(86400)} d ${of(3600, 86400)} h`;
 }
 
-/** In UTC, as the command line and the logs have it. */
+/** In UTC, like the command line and the logs. */
 export const time = (ms) => (ms >= 0 && new Date(ms).toJSON()?.replace("T", " ").replace("Z", "")) || String(ms);
 
 const UNSEEN = /[\p{Cc}\p{Bidi_Control}\u200b\u2028\u2029\ufeff]/gu;
@@ -32,7 +32,7 @@ function escaped(character) {
   );
 }
 
-/** What would turn, hide or break text is shown as its code. */
+/** Escapes the characters that would reverse, hide or break text. */
 export const oneLine = (text) => text.replace(UNSEEN, escaped);
 export const visible = (text) => text.replace(UNSEEN, (one) => ("\n\t".includes(one) ? one : escaped(one)));
 
@@ -42,7 +42,7 @@ function quoted(word) {
   return `$'${oneLine(word.replace(/['\\]/g, "\\$&"))}'`;
 }
 
-/** A line for bash or zsh in which each word stays one. What is false, null or empty is left out. */
+/** Quotes the words for bash or zsh. Omits those that are false, null or empty. */
 export const shell = (...words) =>
   words
     .flat(2)
@@ -64,14 +64,14 @@ function connection() {
   return [shell("-b", bootstrap ?? "HOST:PORT"), config].filter(Boolean).join(" ");
 }
 
-/** `chronik VERB CLUSTER NAME OPTIONS`; a name that looks like an option, or like a file of options, stays a name. */
+/** `chronik VERB CLUSTER NAME OPTIONS`. Escapes a name that looks like an option or like an @file. */
 export function chronik(verb, name, ...options) {
   const word = name?.replace(/^@/, "@@");
   const rest = word?.startsWith("-") ? shell(...options, "--", word) : shell(word, ...options);
   return `chronik ${verb} ${connection()} ${rest}`.trim();
 }
 
-/** A request by the same user, for whose password curl asks. Below a path prefix the certificate is a proxy's. */
+/** A curl command that prompts for the user's password. Below a path prefix, the certificate is the proxy's. */
 export function curl(...words) {
   const caFile = location.pathname === "/" && session.commands?.caFile;
   return shell("curl", caFile && ["--cacert", caFile], session.user && ["-u", session.user], ...words);

@@ -1,4 +1,4 @@
-// Fields, and the dialogs by which something is changed.
+// Form fields, and the dialogs that change something.
 import { oneLine } from "./format.js";
 import { Button, Command, Notice, Row, Stack } from "./parts.js";
 import { amend, go } from "./place.js";
@@ -6,7 +6,7 @@ import { tags, useLayoutEffect, useRef, useState, view } from "./view.js";
 
 const { button, dialog, form, h2, input, label, option, select, span, textarea } = tags;
 
-/** The values, and for each name the properties of its field. */
+/** Returns the values, a function that gives the properties of a field by its name, and a setter. */
 export function useFields(first) {
   const [values, setValues] = useState(first);
   const set = (name, value) => setValues((before) => ({ ...before, [name]: value }));
@@ -18,7 +18,7 @@ const PLAIN = { spellcheck: false, autocomplete: "off", autocapitalize: "off" };
 export const Field = (title, properties) =>
   label({ class: "field grow" }, span(title), (properties.rows ? textarea : input)({ ...PLAIN, ...properties }));
 
-/** `options`: text by value, or pairs of both. */
+/** `options` is an object of labels by value, or an array of [value, label]. */
 export const Choice = (title, options, properties) =>
   label(
     { class: "field" },
@@ -32,7 +32,7 @@ export const Choice = (title, options, properties) =>
 export const Check = (title, checked, set) =>
   label({ class: "row" }, input({ type: "checkbox", checked, onChange: (event) => set(event.target.checked) }), title);
 
-/** A field whose text is `name` in the URL. */
+/** A field that keeps its text in the URL parameter `name`. */
 export const UrlField = view(({ title, name, query }) =>
   Field(title, {
     type: "search",
@@ -53,7 +53,7 @@ export const Form = (submit, properties, ...children) =>
     ...children,
   );
 
-/** `run` does `work`; `problem` is what has gone wrong with it. */
+/** `run` starts `work`. If that fails, `problem` is the notice to show. */
 export function useWork(work) {
   const [state, setState] = useState({});
   async function run(...given) {
@@ -68,7 +68,7 @@ export function useWork(work) {
   return { ...state, run };
 }
 
-/** A dialog is `do` in the URL, and what it is about `on`. */
+/** A button that opens a dialog. In the URL, `do` names the dialog and `on` its subject. */
 export const Opener = (text, what, on, more) => Button(text, () => go({ do: what, on }), more);
 
 const close = () => go({ do: null, on: null, find: null, to: null });
@@ -87,11 +87,11 @@ export const Dialog = view(({ title, children }) => {
   );
 });
 
-/** A dialog that does `act`, and then closes or goes to the address that `then` makes of the answer. */
+/** A dialog that runs `act`. Afterwards it closes, or goes to the address that `then` derives from the response. */
 export const Action = view(({ title, verb, act, then, command, danger, ready = true, children }) => {
   const work = useWork(async () => {
-    const answer = await act();
-    if (then) location.assign(then(answer));
+    const response = await act();
+    if (then) location.assign(then(response));
     else close();
   });
   return Dialog(
@@ -107,13 +107,13 @@ export const Action = view(({ title, verb, act, then, command, danger, ready = t
   );
 });
 
-/** The same for what cannot be undone: its name has to be typed. */
+/** An Action that cannot be undone: the user must type the name to confirm it. */
 export const Deletion = view(({ noun, name, children, ...action }) => {
   const [values, field] = useFields({ name: "" });
   return Action(
     {
       title: `Delete ${noun} ${name}`,
-      verb: "Delete for good",
+      verb: "Delete permanently",
       danger: true,
       ready: values.name === oneLine(name),
       ...action,
@@ -123,8 +123,10 @@ export const Deletion = view(({ noun, name, children, ...action }) => {
   );
 });
 
-/** Properties of a control for `operation`; `may` are the visitor's, where they are known. */
+/** The properties of a control that needs `operation`. `may` lists the user's authorized operations, if known. */
 export function needs(session, operation, may) {
   if (session.readOnly) return { disabled: true, title: "This console is read-only" };
-  return !may || may.includes(operation) ? {} : { disabled: true, title: `No rule allows you to ${operation} here` };
+  return !may || may.includes(operation)
+    ? {}
+    : { disabled: true, title: `No ACL gives you ${operation} permission here` };
 }

@@ -1,5 +1,5 @@
-// What all pages are made of.
-import { passes } from "./api.js";
+// The building blocks of all pages.
+import { isRetriable } from "./api.js";
 import { count, oneLine } from "./format.js";
 import { go } from "./place.js";
 import { tags, useState, view } from "./view.js";
@@ -14,7 +14,7 @@ export const Button = (text, onClick, more = {}) => button({ type: "button", onC
 export const Notice = (tone, ...children) =>
   p({ class: `notice ${tone}`, role: tone === "bad" ? "alert" : "status" }, span(...children));
 
-/** `links`: text and address of each. */
+/** Each of the `links` is [text, address]. */
 export const Tabs = (label, links, current) =>
   nav(
     { "aria-label": label },
@@ -27,17 +27,17 @@ export const Facts = (facts) =>
     Object.entries(facts).map(([name, value]) => div(dt(name), dd(value))),
   );
 
-/** What `useData` has: what is wrong, and `show` of the last answer. */
+/** Renders a result of `useData`: its error, if any, and `show` of the latest data. */
 export function Loaded({ data, error }, show) {
-  const again = error && passes(error) && `. Trying again${data ? "; what you see may be old" : ""}.`;
+  const again = error && isRetriable(error) && `. Trying again${data ? "; the data below may be out of date" : ""}.`;
   return Stack(
     error && Notice("bad", oneLine(error.message), again),
     data ? show(data) : !error && p({ class: "soft", "aria-busy": true }, "Loading…"),
   );
 }
 
-/** `columns`: title, cell of a row, and class of each. */
-export function Table(label, rows, columns, { empty = "There are none.", onRow } = {}) {
+/** Each of the `columns` is [title, function from a row to its cell, CSS class]. */
+export function Table(label, rows, columns, { empty = "None.", onRow } = {}) {
   if (rows.length === 0) return p({ class: "card soft" }, empty);
   const shown = columns.filter(Boolean);
   const safe = (cell) => (typeof cell === "string" ? oneLine(cell) : cell);
@@ -75,7 +75,7 @@ export function Pager(total, query) {
   );
 }
 
-/** A browser has a clipboard for pages by https and of its own machine. */
+/** Browsers offer the clipboard only to pages from HTTPS or localhost. */
 export const Copy = view(({ text, what }) => {
   const [copied, setCopied] = useState();
   return (
@@ -86,9 +86,9 @@ export const Copy = view(({ text, what }) => {
   );
 });
 
-/** The command that does the same. */
+/** Shows the equivalent shell command. */
 export const Command = (text) => [
   div({ class: "command" }, pre(text), Copy({ text, what: "the command" })),
   text.includes("${CHRONIK_COMMAND_CONFIG") &&
-    Soft("The file after --command-config holds your TLS and SASL settings, as properties of a Kafka client."),
+    Soft("The file after --command-config is a Kafka client properties file with your TLS and SASL settings."),
 ];

@@ -1,7 +1,7 @@
-// The bytes of a key or value, read as JSON, text, a number or hex.
+// Shows the bytes of a key or value as JSON, text, a number or hex.
 export const READINGS = { "": "Automatic", json: "JSON", text: "Text", integer: "Integer", float: "Float", hex: "Hex" };
 
-const MOST_INDENTS = 20;
+const MAX_INDENTS = 20;
 
 function bytesOf({ text, base64 }) {
   if (text !== undefined) return new TextEncoder().encode(text);
@@ -24,7 +24,7 @@ function number(payload, getters) {
   const getter = getters[payload.size];
   return getter
     ? String(new DataView(bytesOf(payload).buffer)[getter](0))
-    : `(${payload.size} bytes are no such number)`;
+    : `(not a number of this type: ${payload.size} bytes)`;
 }
 
 function isJson(text) {
@@ -36,11 +36,11 @@ function isJson(text) {
   }
 }
 
-/** Only blanks change: parsing and printing would round large numbers and drop fields that stand twice. */
+/** Changes only white space. Parsing and printing would round large numbers and drop duplicate fields. */
 function indented(json) {
   let depth = 0;
   let inString = false;
-  const line = () => `\n${"  ".repeat(Math.min(depth, MOST_INDENTS))}`;
+  const line = () => `\n${"  ".repeat(Math.min(depth, MAX_INDENTS))}`;
   return json.replace(/\\.|\{\}|\[\]|["{}[\],:]|[ \t\r\n]+/g, (sign) => {
     if (sign === '"') inString = !inString;
     if (inString) return sign;
@@ -52,7 +52,7 @@ function indented(json) {
   });
 }
 
-/** `whole`: with lines and indents. */
+/** With `whole`, JSON is indented over several lines. */
 export function read(payload, reading, whole = false) {
   const isBinary = payload.text === undefined || payload.text.startsWith("\0");
   const as = reading || (isBinary ? "hex" : "json");

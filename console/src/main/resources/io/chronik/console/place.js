@@ -1,7 +1,7 @@
-// Where the page is: all of its state stands behind the # of its URL.
+// Navigation. All of the page's state is in the fragment of its URL.
 import { useEffect, useState } from "./view.js";
 
-/** Without what is null or empty. */
+/** Removes the values that are null or empty. */
 export const stated = (values) =>
   Object.fromEntries(Object.entries(values).filter(([, value]) => (value ?? "") !== ""));
 
@@ -25,12 +25,12 @@ function here() {
   return { path: path.split("/").map(decoded), query: Object.fromEntries(new URLSearchParams(query)) };
 }
 
-/** This place with other values; null takes one away. */
+/** The current address with changed parameters. Null removes a parameter. */
 export const changed = (values) => href(here().path, { ...here().query, ...values });
 
 export const go = (values) => location.assign(changed(values));
 
-/** The same without a step in the browser's history. */
+/** Like `go`, but adds no entry to the browser's history. */
 export const amend = (values) => location.replace(changed(values));
 
 export function usePlace() {

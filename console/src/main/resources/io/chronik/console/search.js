@@ -1,9 +1,9 @@
-// A search is many short requests, each going on where the last has ended. To cancel is to ask no more.
-import { passes, pathOf, request, rest, useNews } from "./api.js";
+// A search is a series of short requests, each continuing from the last cursor. Cancelling just stops the series.
+import { isRetriable, pathOf, request, rest, useNews } from "./api.js";
 import { useEffect, useRef, useState } from "./view.js";
 
 const STEP_MS = 700;
-// A search that the node slows would use a short step up for its beginning.
+// A throttled search would spend all of a short step on getting started.
 const SLOWED_STEP_MS = 3000;
 const BUDGET_BYTES = 1e9;
 const BUDGET_MS = 30000;
@@ -22,24 +22,24 @@ const joined = (before, page, records) => ({
   tooLarge: before.tooLarge + page.tooLarge,
 });
 
-/** A leader may be moving, or a topic so new that not all nodes know it. */
-async function patiently(ask, more) {
+/** Retries, because a leader may be moving, or the topic may be so new that not all nodes know it. */
+async function withRetries(ask, more) {
   for (let left = RETRIES; ; left--) {
     try {
       return await ask(more);
     } catch (error) {
-      if (left === 0 || !(passes(error) || error.status === 404)) throw error;
+      if (left === 0 || !(isRetriable(error) || error.status === 404)) throw error;
       await rest(STEP_MS);
     }
   }
 }
 
-/** Until the page is full, nothing is left, or the budget is used up. */
+/** Searches until the page is full, no records are left, or the budget is used up. */
 async function fill(ask, limit, first, show) {
   const endMs = performance.now() + BUDGET_MS;
   const endBytes = first.scannedBytes + BUDGET_BYTES;
   for (let found = first, running = true; running;) {
-    const page = await patiently(ask, {
+    const page = await withRetries(ask, {
       limit: limit - found.records.length,
       maxBytes: endBytes - found.scannedBytes,
       ...(found.slowed && { maxMs: SLOWED_STEP_MS }),
@@ -51,7 +51,7 @@ async function fill(ask, limit, first, show) {
   }
 }
 
-/** For ever. When more comes than can be shown, it goes on at the end. */
+/** Follows the topic until cancelled. If records arrive faster than they can be shown, it skips to the end. */
 async function follow(ask, limit, first, show) {
   for (let found = first; ; await rest(LIVE_MS)) {
     try {
@@ -64,13 +64,13 @@ async function follow(ask, limit, first, show) {
       };
       show(found);
     } catch (error) {
-      if (!passes(error)) throw error;
+      if (!isRetriable(error)) throw error;
       show({ ...found, error });
     }
   }
 }
 
-/** What was found so far, and `stop`, `goOn` and `again`. `terms` are those of the route. */
+/** Returns the results so far, with `stop`, `resume` and `again`. `terms` are the parameters of the search route. */
 export function useSearch(topic, terms, live) {
   const [found, setFound] = useState({ ...NOTHING, running: true });
   const end = useRef();
@@ -96,7 +96,7 @@ export function useSearch(topic, terms, live) {
   }, [JSON.stringify(terms), live || changes]);
   return {
     ...found,
-    goOn: () => run(found),
+    resume: () => run(found),
     again: () => run(NOTHING),
     stop() {
       end.current.abort();

@@ -19,7 +19,7 @@ import {
 } from "../parts.js";
 import { amend, go, href, stated, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
-import { BEHIND, Trend } from "./lag.js";
+import { TIME_LAG, Trend } from "./lag.js";
 
 const { a, div, h1, h2 } = tags;
 const TONES = { joined: "good", fenced: "bad", expired: "bad", reset: "warn" };
@@ -28,17 +28,17 @@ const PARTITION = [
   ["Partition", ({ partition }) => partition, "number"],
 ];
 
-// What `to` begins with for each kind of reset, and what is offered behind that.
+// For each kind of reset: the prefix of the `to` parameter, and the field for what follows it.
 const TARGETS = [
-  { title: "The first record", sign: "start" },
-  { title: "The end", sign: "end" },
-  { title: "Where it was before the last reset", sign: "undo" },
-  { title: "A time", sign: "@", field: "Time (UTC), such as -1h or 2026-12-24 18:00", example: "-1h" },
-  { title: "So many back or ahead", sign: "shift:", field: "Records, such as -10 or +10", example: "-10" },
-  { title: "An offset", sign: "", field: "Offset", example: "0" },
+  { title: "Earliest offset", sign: "start" },
+  { title: "Latest offset", sign: "end" },
+  { title: "Offsets before the last reset", sign: "undo" },
+  { title: "Timestamp", sign: "@", field: "Time (UTC), such as -1h or 2026-12-24 18:00", example: "-1h" },
+  { title: "Shift by", sign: "shift:", field: "Records, such as -10 or +10", example: "-10" },
+  { title: "Offset", sign: "", field: "Offset", example: "0" },
 ];
 
-/** Leads to the record that is read next from there. */
+/** Links to the record that a consumer reads next from this offset. */
 const OffsetLink = ({ topic, partition }, offset) =>
   offset === null
     ? "–"
@@ -99,7 +99,10 @@ const Reset = view(({ group, query: { to = "", on: topic }, allowed }) => {
     to && Loaded(preview, Preview),
     allowed.disabled && Notice("warn", allowed.title),
     group.members > 0 &&
-      Notice("warn", `The group has ${some(group.members, "member")}. Its offsets can be reset when all have stopped`),
+      Notice(
+        "warn",
+        `The group has ${some(group.members, "member")}. Stop all its consumers before you reset the offsets`,
+      ),
   );
 });
 
@@ -107,10 +110,10 @@ const Partitions = (group, query) => [
   h2("Partitions"),
   Table("Partitions", pageOf(group.partitions, query), [
     ...PARTITION,
-    ["Stands at", (row) => OffsetLink(row, row.currentOffset), "number"],
-    counted("End", "logEndOffset"),
+    ["Committed offset", (row) => OffsetLink(row, row.currentOffset), "number"],
+    counted("End offset", "logEndOffset"),
     counted("Lag", "lag"),
-    BEHIND,
+    TIME_LAG,
     ["Member", (row) => row.instanceId ?? row.memberId ?? "–", "wrap"],
     ["Host", (row) => row.host?.replace(/^\//, "") ?? "–"],
   ]),
@@ -134,7 +137,7 @@ const Timeline = (name, events) => [
       ],
       ["Reason", ({ reason }) => reason, "wrap"],
     ],
-    { empty: "Nothing has happened while this coordinator has had the group." },
+    { empty: "No events since this node became the coordinator of the group." },
   ),
   Command(chronik("group timeline", name)),
 ];
@@ -156,7 +159,7 @@ export const Group = view(({ name, query, session }) => {
         { class: "card" },
         Facts({
           Lag: some(group.totalLag, "record"),
-          Behind: span(group.lagSeconds),
+          "Time lag": span(group.lagSeconds),
           Trend: Trend(group),
           State: group.state,
           Members: group.members,
@@ -178,7 +181,7 @@ export const Group = view(({ name, query, session }) => {
           then: () => href(["groups"]),
           command: chronik("group delete", name),
         },
-        Soft("Its committed offsets go."),
+        Soft("This deletes the committed offsets of the group."),
       ),
   );
 });

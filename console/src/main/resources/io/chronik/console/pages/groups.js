@@ -5,13 +5,13 @@ import { Command, counted, Loaded, Pager, Stack, Table } from "../parts.js";
 import { withQuery } from "../place.js";
 import { tags, view } from "../view.js";
 import { Group } from "./group.js";
-import { BEHIND, GroupLink, Trend } from "./lag.js";
+import { TIME_LAG, GroupLink, Trend } from "./lag.js";
 
 const { h1 } = tags;
 
 const Groups = view(({ query }) =>
   Stack(
-    h1("Groups"),
+    h1("Consumer groups"),
     UrlField({ title: "Name contains", name: "filter", query }),
     Loaded(useData(withQuery("groups", { filter: query.filter, skip: query.skip })), ({ groups, total }) => [
       Table(
@@ -22,14 +22,14 @@ const Groups = view(({ query }) =>
           ["State", ({ state }) => state],
           counted("Members", "members"),
           counted("Lag", "totalLag"),
-          BEHIND,
+          TIME_LAG,
           ["Trend", Trend],
           ["Topics", ({ partitions }) => [...new Set(partitions.map(({ topic }) => topic))].join(", "), "wrap"],
         ],
         {
           empty: query.filter
-            ? "No name contains that."
-            : `There is no group that you may see. This makes one: ${chronik("consume", "TOPIC", "-g", "GROUP")}`,
+            ? "No group matches the filter."
+            : `There are no groups that you are authorized to see. To create one, run: ${chronik("consume", "TOPIC", "-g", "GROUP")}`,
         },
       ),
       Pager(total, query),

@@ -10,4 +10,4 @@ const TRENDS = { growing: ["warn", "↗ growing"], shrinking: ["good", "↘ shri
 export const Trend = ({ trend }) => (trend ? Toned(...TRENDS[trend]) : "–");
 export const GroupLink = ({ group }) =>
   a({ href: href(["groups", group]) }, group.trim() ? oneLine(group) : `"${oneLine(group)}"`);
-export const BEHIND = ["Behind", ({ lagSeconds }) => span(lagSeconds), "number"];
+export const TIME_LAG = ["Time lag", ({ lagSeconds }) => span(lagSeconds), "number"];

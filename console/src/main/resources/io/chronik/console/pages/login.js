@@ -13,12 +13,12 @@ export const Login = view(({ without }) => {
     work.run,
     { class: "card stack login" },
     h1("Log in"),
-    Soft("As a user of this cluster. You may do here what its rules allow you."),
+    Soft("Log in as a user of this cluster. The cluster's ACLs decide what you can do."),
     Field("User", { ...field("user"), required: true, autocomplete: "username" }),
     Field("Password", { ...field("password"), required: true, type: "password", autocomplete: "current-password" }),
     work.problem,
-    Row(button({ class: "main", disabled: work.busy }, "Log in"), without && Button("Go on without a name", without)),
-    Soft("This gives the administrator a password:"),
+    Row(button({ class: "main", disabled: work.busy }, "Log in"), without && Button("Continue anonymously", without)),
+    Soft("To set the administrator's password, run:"),
     Command(chronik("security user set", "admin")),
   );
 });

@@ -10,19 +10,19 @@ import { Record } from "./record.js";
 
 const { a, button, code, details, p, progress, summary } = tags;
 
-const STARTS = { "": "Newest", oldest: "Oldest", offset: "An offset", time: "A time", live: "Live" };
+const STARTS = { "": "Newest", oldest: "Oldest", offset: "Offset", time: "Timestamp", live: "Live" };
 const FILTERS = [
-  ['declined "two words"', "in the key, the value or a header; all terms must hold"],
-  ["key:c-17  value:card", "in that part"],
+  ['declined "two words"', "in the key, the value or a header; all terms must match"],
+  ["key:c-17  value:card", "only in the key, or only in the value"],
   ["header.source:web", "in that header"],
-  ["value.status=paid  value.items.price>20", "a field of JSON: = != < <= > >="],
+  ["value.status=paid  value.items.price>20", "a JSON field: = != < <= > >="],
   ["/o-[0-9]+7/", "a regular expression (RE2)"],
   ["(declined OR failed) value.total>20", "either term; AND, or a space, binds more tightly than OR"],
 ];
 const FIRST_PAGE = { cursor: null, back: null };
 const PREVIEW_CHARACTERS = 300;
 
-const spot = (record) => `${record.partition}:${record.offset}`;
+const position = (record) => `${record.partition}:${record.offset}`;
 
 function termsOf({ from, at, partition, filter, isolation, cursor, back, limit = 50 }) {
   const place = { oldest: "oldest", live: "end", offset: at || "0", time: `@${at || "-5m"}` }[from] ?? "newest";
@@ -51,7 +51,7 @@ function commandOf(name, terms) {
   );
 }
 
-const Question = view(({ query, partitions, again }) => {
+const SearchForm = view(({ query, partitions, again }) => {
   const [typed, field, set] = useFields({});
   useLayoutEffect(() => set("filter", query.filter), [query.filter]);
   useLayoutEffect(() => set("at", query.at), [query.at, query.from]);
@@ -69,7 +69,7 @@ const Question = view(({ query, partitions, again }) => {
     { class: "stack" },
     Row(
       Choice("From", STARTS, chosen("from", { at: null })),
-      query.from === "offset" && Field("Offset", { ...field("at"), placeholder: "0, or -100 before the end" }),
+      query.from === "offset" && Field("Offset", { ...field("at"), placeholder: "0, or -100 for the last 100" }),
       query.from === "time" && Field("Time (UTC)", { ...field("at"), placeholder: "-5m, or 2026-12-24 18:00" }),
       Choice(
         "Partition",
@@ -77,7 +77,7 @@ const Question = view(({ query, partitions, again }) => {
         chosen("partition"),
       ),
       Choice(
-        "Page",
+        "Page size",
         [
           ["", 50],
           [200, 200],
@@ -93,7 +93,7 @@ const Question = view(({ query, partitions, again }) => {
       button("Search"),
     ),
     details(
-      summary("Formats, transactions, and how to filter"),
+      summary("Formats, isolation level and filter syntax"),
       Stack(
         Row(
           Choice("Keys as", READINGS, reading("keys")),
@@ -103,8 +103,8 @@ const Question = view(({ query, partitions, again }) => {
           ),
         ),
         Table("Filters", FILTERS, [
-          ["Write", ([text]) => code(text), "wrap"],
-          ["To find", ([, text]) => text, "wrap"],
+          ["Filter", ([text]) => code(text), "wrap"],
+          ["Matches", ([, text]) => text, "wrap"],
         ]),
       ),
     ),
@@ -118,15 +118,15 @@ function Progress(search, live, filtered) {
     live && (running ? "Live" : "Paused"),
     some(records.length, "record"),
     filtered && `${count(scannedRecords)} searched (${bytes(scannedBytes)})`,
-    !live && stopped === "budget" && `${count(offsetsLeft)} to go`,
-    running && search.slowed && "slowly, as producers need the node",
-    search.skips && "more come than are shown",
+    !live && stopped === "budget" && `${count(offsetsLeft)} left`,
+    running && search.slowed && "throttled while producers keep the node busy",
+    search.skips && "some records are skipped to keep up",
   ];
   return [
     running &&
       !live &&
       progress({ "aria-label": "Searched", value: scannedRecords, max: scannedRecords + (offsetsLeft ?? 1) }),
-    running ? Button(live ? "Pause" : "Cancel", search.stop) : unfinished && Button("Go on", search.goOn),
+    running ? Button(live ? "Pause" : "Cancel", search.stop) : unfinished && Button("Continue", search.resume),
     p({ class: "soft grow", role: "status", "aria-busy": running && !stopped }, said.filter(Boolean).join(" · ")),
   ];
 }
@@ -146,7 +146,7 @@ function Paging({ start, cursor, stopped, running }, query) {
 
 async function download(name, records, format) {
   const file = await request("POST", pathOf("topic", name, "/export"), {
-    body: { format, at: records.map(spot).join(",") },
+    body: { format, at: records.map(position).join(",") },
     as: "blob",
   });
   const link = Object.assign(document.createElement("a"), {
@@ -168,8 +168,8 @@ const Hint = ({ text, filter }) =>
   );
 
 function emptiness({ running, stopped }, live, filter) {
-  if (live) return "Records appear here as they come.";
-  if (stopped !== "end") return running ? "Searching…" : "Nothing was found so far.";
+  if (live) return "Records appear here as they are produced.";
+  if (stopped !== "end") return running ? "Searching…" : "No matches so far.";
   return filter ? "No record matches." : "There are no records here.";
 }
 
@@ -184,9 +184,9 @@ export const Messages = view(({ name, query, session, topic }) => {
       disabled: exporting.busy || !records.length,
       "aria-label": `Export this page as ${text}`,
     });
-  const opened = (record) => ({ do: "record", on: spot(record) });
+  const opened = (record) => ({ do: "record", on: position(record) });
   return Stack(
-    Question({ query, partitions: topic.partitions, again: search.again }),
+    SearchForm({ query, partitions: topic.partitions, again: search.again }),
     Row(
       Progress(search, live, terms.filter),
       Export("CSV", "csv"),
@@ -196,10 +196,9 @@ export const Messages = view(({ name, query, session, topic }) => {
     search.error && Notice("bad", oneLine(search.error.message)),
     search.hint && Hint(search.hint),
     exporting.problem,
-    search.offline.length > 0 &&
-      Notice("warn", `Left out, for want of a leader: partition ${search.offline.join(", ")}`),
+    search.offline.length > 0 && Notice("warn", `Skipped partitions that have no leader: ${search.offline.join(", ")}`),
     search.tooLarge > 0 &&
-      Notice("warn", "Batches that unpack to more than 32 MiB were left out; chronik consume reads them"),
+      Notice("warn", "Skipped batches that decompress to more than 32 MiB; use chronik consume to read them"),
     Table(
       "Records",
       records,

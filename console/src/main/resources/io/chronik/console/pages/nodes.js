@@ -10,7 +10,7 @@ const TONES = { active: "good", draining: "warn", fenced: "bad" };
 const verbFor = ({ state }) => (state === "draining" ? "Stop draining" : "Drain");
 
 function Stopping({ state, againstStopping }) {
-  if (state === "fenced") return Toned("soft", "It does not serve");
+  if (state === "fenced") return Toned("soft", "Already out of service");
   return againstStopping.length ? Toned("warn", `No: ${againstStopping.join("; ")}`) : Toned("good", "Yes");
 }
 
@@ -25,8 +25,8 @@ function Drain(node) {
     },
     Soft(
       cancels
-        ? "It takes replicas again. What has moved stays where it is."
-        : "Its replicas move to other nodes, and it gets no new ones. Those that every other node has already stay.",
+        ? "The node accepts new replicas again. Replicas that have already moved stay where they are."
+        : "The node's replicas move to other nodes, and it gets no new ones. A replica stays if every other node already has that partition.",
     ),
   );
 }
@@ -39,9 +39,9 @@ const Nodes = view(({ query, session }) =>
         ["Node", ({ id, rack }) => (rack ? `${id} (${rack})` : id)],
         ["State", ({ state }) => Toned(TONES[state], state)],
         ["Quorum", ({ quorum }) => quorum],
-        ["Clients come to", ({ addresses }) => addresses.join(", "), "wrap"],
-        counted("Leads", "leaders"),
-        ["In sync", ({ inSync, replicas }) => `${count(inSync)} of ${count(replicas)}`, "number"],
+        ["Client listeners", ({ addresses }) => addresses.join(", "), "wrap"],
+        counted("Leaders", "leaders"),
+        ["In-sync replicas", ({ inSync, replicas }) => `${count(inSync)} of ${count(replicas)}`, "number"],
         ["Disk free", ({ vitals }) => (vitals ? bytes(vitals.diskFreeBytes) : "–"), "number"],
         ["Safe to stop?", Stopping, "wrap"],
         [

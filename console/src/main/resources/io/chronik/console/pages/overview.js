@@ -18,9 +18,9 @@ const CHARTS = [
     (value) => (value < 1000 ? `${roughly(value)} ms` : `${roughly(value / 1000)} s`),
   ],
   ["Under-replicated partitions", "underReplicated", roughly],
-  ["Free on the fullest disk", "diskFreeBytes", bytes],
+  ["Free space, fullest disk", "diskFreeBytes", bytes],
 ];
-const STATES = { healthy: ["good", "Healthy"], degraded: ["warn", "Degraded"], "at risk": ["bad", "At risk"] };
+const STATES = { healthy: ["good", "Healthy"], degraded: ["warn", "Degraded"], "at risk": ["bad", "Unhealthy"] };
 
 function Health({ health, nodes, topics, partitions }) {
   const [tone, word] = STATES[health.status];
@@ -39,7 +39,7 @@ const Behind = (groups = []) =>
     .sort((one, other) => other.lagSeconds - one.lagSeconds)
     .slice(0, 3)
     .map((group) =>
-      Notice("warn", "Group ", GroupLink(group), ` is ${timeSpan(group.lagSeconds)} behind, and its lag grows`),
+      Notice("warn", "Group ", GroupLink(group), ` is ${timeSpan(group.lagSeconds)} behind, and its lag is growing`),
     );
 
 const Overview = view(() => {
@@ -52,14 +52,14 @@ const Overview = view(() => {
       Behind(groups.data?.groups),
       data.history &&
         data.topics === 0 &&
-        Notice("soft", "There are no topics yet. ", code(chronik("demo")), " makes some to look at."),
+        Notice("soft", "There are no topics yet. Run ", code(chronik("demo")), " to create sample data."),
       data.history &&
         div(
           { class: "cards" },
           CHARTS.map(([title, field, format]) => Chart({ title, field, format, steps: data.history })),
         ),
       data.history === null &&
-        Soft("This counts what you may see. Rates and disks are for who may DESCRIBE the cluster."),
+        Soft("These counts include only what you are authorized to see. The charts need DESCRIBE on the cluster."),
     ]),
     Command(chronik("cluster health")),
   );

@@ -7,10 +7,10 @@ import { view } from "../view.js";
 import { useRecord } from "./record.js";
 
 const ENCODINGS = { text: "Text", hex: "Hex", base64: "Base64" };
-const MOST_EDITED_BYTES = 2 << 20;
-const MOST_IN_A_COMMAND = 1000;
+const MAX_EDITED_BYTES = 2 << 20;
+const MAX_COMMAND_JSON = 1000;
 
-/** A field would change the ends of lines: so what has others than its own is edited as bytes. */
+/** A form field normalizes line endings, so text that it would change is edited as Base64. */
 function editable(name, payload, changedByField) {
   if (payload?.text !== undefined && changedByField.test(payload.text)) {
     const binary = Array.from(new TextEncoder().encode(payload.text), (one) => String.fromCharCode(one));
@@ -21,7 +21,7 @@ function editable(name, payload, changedByField) {
 
 function commandOf(name, body) {
   const json = JSON.stringify(body);
-  const isShort = json.length < MOST_IN_A_COMMAND;
+  const isShort = json.length < MAX_COMMAND_JSON;
   const isLine =
     isShort &&
     /^.+$/.test(body.value ?? "") &&
@@ -65,18 +65,18 @@ const Editor = view(({ name, like }) => {
     },
     Row(
       Field("Key", { ...field("key"), placeholder: "none" }),
-      Choice("Key is", ENCODINGS, field("keyEncoding")),
-      Field("Partition", { ...field("partition"), type: "number", min: 0, placeholder: "by the key" }),
+      Choice("Key encoding", ENCODINGS, field("keyEncoding")),
+      Field("Partition", { ...field("partition"), type: "number", min: 0, placeholder: "chosen by key" }),
     ),
     Field("Value", { ...field("value"), rows: 7, disabled: tombstone }),
     Row(
-      Choice("Value is", ENCODINGS, field("valueEncoding")),
-      Check("No value: a tombstone", tombstone, (on) => set("tombstone", on)),
+      Choice("Value encoding", ENCODINGS, field("valueEncoding")),
+      Check("Null value (tombstone)", tombstone, (on) => set("tombstone", on)),
     ),
     headers.map((header, index) =>
       Row(
         Field("Header", ofHeader(index, "key")),
-        Field(`Its value (${header.valueEncoding})`, ofHeader(index, "value")),
+        Field(`Header value (${header.valueEncoding})`, ofHeader(index, "value")),
         Button("Remove", () => set("headers", headers.toSpliced(index, 1))),
       ),
     ),
@@ -84,15 +84,13 @@ const Editor = view(({ name, like }) => {
   );
 });
 
-/** A new record, or one like that `at` a place. */
+/** The dialog for a new record, or for a copy of the record `at` a partition and offset. */
 export const Produce = view(({ name, at }) => {
   const loaded = useRecord(name, at);
   const like = loaded.data;
-  if (!at || (like && !like.moreHeaders && (like.value?.size ?? 0) <= MOST_EDITED_BYTES)) return Editor({ name, like });
+  if (!at || (like && !like.moreHeaders && (like.value?.size ?? 0) <= MAX_EDITED_BYTES)) return Editor({ name, like });
   return Dialog(
     { title: `Produce to ${name}` },
-    Loaded(loaded, () =>
-      Notice("bad", "This record is too large to be edited here; export it, and use chronik produce"),
-    ),
+    Loaded(loaded, () => Notice("bad", "This record is too large to edit here; export it and use chronik produce")),
   );
 });

@@ -8,9 +8,9 @@ import { tags, useLayoutEffect, useMemo, useRef, useState, view } from "../view.
 
 const { button, h3, mark, pre } = tags;
 
-// A browser takes seconds to lay out megabytes: it gets one part at a time.
+// A browser takes seconds to lay out megabytes of text, so it gets one part at a time.
 const PART_CHARACTERS = 50000;
-const MOST_HITS = 10000;
+const MAX_HITS = 10000;
 const HEADER_CHARACTERS = 2000;
 
 export const useRecord = (topic, at) =>
@@ -20,11 +20,11 @@ function hitsOf(text, wanted) {
   const hits = [];
   if (!wanted) return hits;
   for (const hit of text.matchAll(new RegExp(wanted.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "gi")))
-    if (hits.push(hit.index) === MOST_HITS) break;
+    if (hits.push(hit.index) === MAX_HITS) break;
   return hits;
 }
 
-/** `finder`: the field of what is `wanted`. */
+/** `wanted` is the text to find, and `finder` is the field in which the user types it. */
 const Payload = view(({ title, payload, reading, wanted, finder }) => {
   const text = useMemo(() => read(payload, reading, true), [payload, reading]);
   const hits = useMemo(() => hitsOf(text, wanted), [text, wanted]);
@@ -48,7 +48,7 @@ const Payload = view(({ title, payload, reading, wanted, finder }) => {
         button(
           { disabled: !hits.length },
           hits.length
-            ? `Next (${hit + 1} of ${count(hits.length)}${hits.length === MOST_HITS ? "+" : ""})`
+            ? `Next (${hit + 1} of ${count(hits.length)}${hits.length === MAX_HITS ? "+" : ""})`
             : wanted
               ? "Not found"
               : "Next",
@@ -76,10 +76,10 @@ function headerText({ value }) {
 
 export const Record = view(({ name, query, writing }) =>
   Dialog(
-    { title: `A record of ${name}` },
+    { title: `Record in ${name}` },
     Loaded(useRecord(name, query.on), (record) => [
       Facts({ Partition: record.partition, Offset: record.offset, "Time (UTC)": time(record.timestamp) }),
-      record.key ? Payload({ title: "Key", payload: record.key, reading: query.keys }) : Soft("It has no key."),
+      record.key ? Payload({ title: "Key", payload: record.key, reading: query.keys }) : Soft("The key is null."),
       record.value
         ? Payload({
             title: "Value",
@@ -87,20 +87,20 @@ export const Record = view(({ name, query, writing }) =>
             reading: query.values,
             wanted: query.find,
             finder: [
-              Choice("As", READINGS, {
+              Choice("Show as", READINGS, {
                 value: query.values ?? "",
                 onChange: (event) => amend({ values: event.target.value }),
               }),
               UrlField({ title: "Find", name: "find", query }),
             ],
           })
-        : Soft("It has no value: it is a tombstone."),
+        : Soft("The value is null (a tombstone)."),
       record.headers.length > 0 &&
         Table("Headers", record.headers, [
           ["Header", ({ key }) => key.slice(0, HEADER_CHARACTERS), "wrap"],
           ["Value", headerText, "wrap"],
         ]),
-      record.moreHeaders && Soft("It has more headers than these."),
+      record.moreHeaders && Soft("The record has more headers than are shown."),
       Command(chronik("consume", name, "-p", record.partition, "--from", record.offset, "-n", 1)),
       Row(Opener("Edit and produce again", "produce", query.on, writing)),
     ]),

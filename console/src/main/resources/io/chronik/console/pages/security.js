@@ -17,10 +17,10 @@ const word = (name) => name.toLowerCase().replaceAll("_", "-");
 const words = (names) => names.map((name) => [name, word(name)]);
 const userPath = (user) => `security/${pathOf("user", user)}`;
 const target = ({ resource, name }) => (resource === "CLUSTER" ? "cluster" : `${word(resource)}:${name}`);
-const idOf = (rule) => JSON.stringify(Object.values(rule));
+const idOf = (acl) => JSON.stringify(Object.values(acl));
 
-const commandOf = (verb, rule) =>
-  `${chronik(`security acl ${verb}`, rule.principal, rule.pattern === "PREFIXED" && "--pattern=prefixed", rule.permission === "DENY" && "--deny", rule.host !== "*" && `--host=${rule.host}`)} ${shell(word(rule.operation), target(rule))}`;
+const commandOf = (verb, acl) =>
+  `${chronik(`security acl ${verb}`, acl.principal, acl.pattern === "PREFIXED" && "--pattern=prefixed", acl.permission === "DENY" && "--deny", acl.host !== "*" && `--host=${acl.host}`)} ${shell(word(acl.operation), target(acl))}`;
 
 const Password = view(() => {
   const [{ user, password }, field] = useFields({});
@@ -36,7 +36,7 @@ const Password = view(() => {
   );
 });
 
-const NewRule = view(() => {
+const NewAcl = view(() => {
   const [{ user, ...values }, field] = useFields({
     user: "",
     permission: "ALLOW",
@@ -47,7 +47,7 @@ const NewRule = view(() => {
   });
   const operations = OPERATIONS[values.resource].split(" ");
   const isNamed = values.resource !== "CLUSTER";
-  const rule = {
+  const acl = {
     ...values,
     principal: user.startsWith("User:") ? user : `User:${user}`,
     operation: operations.find((each) => each === values.operation) ?? operations[0],
@@ -55,18 +55,15 @@ const NewRule = view(() => {
   };
   return Action(
     {
-      title: "Add a rule",
+      title: "Add an ACL",
       verb: "Add",
-      act: () => change("POST", "security/acls", rule),
-      command: commandOf("add", rule),
+      act: () => change("POST", "security/acls", acl),
+      command: commandOf("add", acl),
     },
-    Row(
-      Field("User", { ...field("user"), required: true }),
-      Field("From the address", { ...field("host"), required: true }),
-    ),
+    Row(Field("User", { ...field("user"), required: true }), Field("Host", { ...field("host"), required: true })),
     Row(
       Choice("Permission", words(["ALLOW", "DENY"]), field("permission")),
-      Choice("Operation", words(operations), { ...field("operation"), value: rule.operation }),
+      Choice("Operation", words(operations), { ...field("operation"), value: acl.operation }),
       Choice("Resource", words(Object.keys(OPERATIONS)), field("resource")),
       isNamed && [
         Field("Name", { ...field("name"), required: true }),
@@ -77,7 +74,7 @@ const NewRule = view(() => {
 });
 
 const Users = (users, query, allowed) => [
-  Row(h2("Users"), Opener("Set a user", "user", null, allowed)),
+  Row(h2("Users"), Opener("Add or update a user", "user", null, allowed)),
   Table("Users", users, [
     ["Name", ({ user }) => user, "wrap"],
     ["Mechanisms", ({ mechanisms }) => mechanisms.join(", ")],
@@ -94,7 +91,7 @@ const Users = (users, query, allowed) => [
         act: () => change("DELETE", userPath(query.on)),
         command: chronik("security user delete", query.on),
       },
-      Soft("Connections of that name end. Rules about it stay."),
+      Soft("The user's connections are closed. The user's ACLs are kept."),
     ),
 ];
 
@@ -103,30 +100,30 @@ const hostCell = (host, unmatchedHosts) => {
   return unmatched ? Toned("bad", `Matches no client: ${unmatched.reason}`) : host;
 };
 
-const Rules = (rules, unmatchedHosts, query, allowed) => [
-  Row(h2("Rules"), Opener("Add a rule", "rule", null, allowed)),
-  Table("Rules", pageOf(rules, query), [
-    ["Who", ({ principal }) => principal, "wrap"],
+const Acls = (acls, unmatchedHosts, query, allowed) => [
+  Row(h2("ACLs"), Opener("Add an ACL", "rule", null, allowed)),
+  Table("ACLs", pageOf(acls, query), [
+    ["Principal", ({ principal }) => principal, "wrap"],
     ["Permission", ({ permission }) => Toned(permission === "DENY" ? "bad" : "good", word(permission))],
     ["Operation", ({ operation }) => word(operation)],
-    ["On", target, "wrap"],
+    ["Resource", target, "wrap"],
     ["Pattern", ({ pattern }) => word(pattern)],
-    ["From", ({ host }) => hostCell(host, unmatchedHosts), "wrap"],
-    ["Action", (rule) => Opener("Remove", "remove", idOf(rule), allowed)],
+    ["Host", ({ host }) => hostCell(host, unmatchedHosts), "wrap"],
+    ["Action", (acl) => Opener("Remove", "remove", idOf(acl), allowed)],
   ]),
-  Pager(rules.length, query),
+  Pager(acls.length, query),
   Command(chronik("security acl list")),
-  query.do === "rule" && NewRule(),
+  query.do === "rule" && NewAcl(),
   query.do === "remove" &&
-    rules
-      .filter((rule) => idOf(rule) === query.on)
-      .map((rule) =>
+    acls
+      .filter((acl) => idOf(acl) === query.on)
+      .map((acl) =>
         Action({
-          title: "Remove this rule",
+          title: "Remove this ACL",
           verb: "Remove",
           danger: true,
-          act: () => change("DELETE", "security/acls", rule),
-          command: commandOf("remove", rule),
+          act: () => change("DELETE", "security/acls", acl),
+          command: commandOf("remove", acl),
         }),
       ),
 ];
@@ -139,7 +136,7 @@ const Security = view(({ query, session }) => {
       h1("Security"),
       Notice(
         "warn",
-        "This cluster is open: whoever reaches it may do everything. Three commands change that while it runs.",
+        "This cluster is not secured: anyone who can reach it has full access. These commands enable TLS, authentication and ACLs without a restart.",
       ),
       Command(["init", "user set admin", "finish"].map((step) => chronik(`security ${step}`)).join("\n")),
     );
@@ -150,7 +147,7 @@ const Security = view(({ query, session }) => {
     UrlField({ title: "Name contains", name: "filter", query }),
     Loaded(loaded, ({ users, acls, unmatchedHosts, may }) => [
       Users(wanted(users), query, needs(session, "ALTER", may)),
-      Rules(wanted(acls), unmatchedHosts, query, needs(session, "ALTER", may)),
+      Acls(wanted(acls), unmatchedHosts, query, needs(session, "ALTER", may)),
     ]),
   );
 });

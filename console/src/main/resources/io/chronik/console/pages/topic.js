@@ -18,8 +18,8 @@ const MorePartitions = view(({ name, now }) => {
       act: () => change("PATCH", pathOf("topic", name), { partitions }),
       command: chronik("topic alter", name, "-p", partitions),
     },
-    Soft("They cannot be taken away again, and keys go to other partitions from then on."),
-    Field("Partitions in all", { ...field("partitions"), type: "number", min: now + 1, required: true }),
+    Soft("Partitions cannot be removed later. Adding partitions changes which partition a key is sent to."),
+    Field("Total number of partitions", { ...field("partitions"), type: "number", min: now + 1, required: true }),
   );
 });
 
@@ -30,12 +30,12 @@ const Partitions = ({ name, query, session, topic: { partitions, may } }) =>
       ["Leader", ({ leader }) => leader ?? Toned("bad", "none")],
       ["Replicas", ({ replicas }) => replicas.join(", ")],
       [
-        "In sync",
+        "ISR",
         ({ isr, replicas }) =>
           isr.length < replicas.length ? Toned("warn", `only ${isr.join(", ")}`) : isr.join(", "),
       ],
-      counted("First offset", "logStartOffset"),
-      counted("End", "highWatermark"),
+      counted("Log start offset", "logStartOffset"),
+      counted("High watermark", "highWatermark"),
     ]),
     Pager(partitions.length, query),
     Row(Opener("Add partitions", "grow", null, needs(session, "ALTER", may))),
@@ -55,7 +55,7 @@ const Setting = view(({ name, setting }) => {
       command: chronik("topic alter", name, usual ? ["-d", setting.key] : ["-c", `${setting.key}=${value}`]),
     },
     Field("Value", { ...field("value"), disabled: usual }),
-    isOwn(setting) && Check("Back to the default", usual, (on) => set("usual", on)),
+    isOwn(setting) && Check("Reset to the default", usual, (on) => set("usual", on)),
   );
 });
 
@@ -72,11 +72,11 @@ const Settings = view(({ name, query, session, topic }) =>
           ["Name", ({ key }) => key, "wrap"],
           ["Value", ({ value }) => code(oneLine(value ?? "")), "wrap"],
           [
-            "From",
+            "Source",
             (each) =>
               isOwn(each)
                 ? strong("this topic")
-                : Toned("soft", each.source === "DEFAULT_CONFIG" ? "default" : "the nodes"),
+                : Toned("soft", each.source === "DEFAULT_CONFIG" ? "default" : "node setting"),
           ],
           [
             "Action",
@@ -129,7 +129,7 @@ export const Topic = view(({ name, tab, query, session }) => {
           then: () => href(["topics"]),
           command: chronik("topic delete", name),
         },
-        Soft("All its records go, on all nodes."),
+        Soft("This deletes all records of the topic on all nodes."),
       ),
   );
 });

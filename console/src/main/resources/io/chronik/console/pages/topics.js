@@ -38,12 +38,12 @@ const Creation = view(() => {
       ),
     },
     Field("Name", { ...field("topic"), required: true }),
-    !isName && Toned("bad", "A name has up to 249 letters of ASCII, digits, dots, dashes and underscores."),
+    !isName && Toned("bad", "A topic name can have up to 249 ASCII letters, digits, dots, hyphens and underscores."),
     Row(
       Field("Partitions", { ...field("partitions"), ...number }),
-      Field("Replicas", { ...field("replicas"), ...number }),
+      Field("Replication factor", { ...field("replicas"), ...number }),
     ),
-    Field("Settings, one a line", {
+    Field("Settings, one per line", {
       ...field("settings"),
       rows: 3,
       placeholder: "retention.ms=86400000\ncleanup.policy=compact",
@@ -72,8 +72,8 @@ const Topics = view(({ query, session }) => {
         ],
         {
           empty: filter
-            ? "No name contains that."
-            : `There is no topic that you may see. Create one, or run: ${chronik("demo")}`,
+            ? "No topic matches the filter."
+            : `There are no topics that you are authorized to see. Create one, or run: ${chronik("demo")}`,
         },
       ),
       Pager(total, query),

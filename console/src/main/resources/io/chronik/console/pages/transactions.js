@@ -26,24 +26,33 @@ const Abort = (name, hangs) =>
       act: () => change("POST", "transactions/abort", hangs ? { hanging: name } : { transactionalId: name }),
       command: hangs ? chronik("transactions abort", null, `--hanging=${name}`) : chronik("transactions abort", name),
     },
-    Soft("What it has written never counts.", !hangs && " Its producer is fenced, and has to begin anew."),
+    Soft(
+      "Consumers with read_committed will not see its records.",
+      !hangs && " Its producer is fenced and must be restarted.",
+    ),
   );
 
 const Transactions = view(({ query, session }) =>
   Stack(
     h1("Transactions"),
-    Soft("Readers of committed records wait at the first record of each one that is open."),
+    Soft("Consumers with isolation.level=read_committed cannot read past the first record of an open transaction."),
     Loaded(useData("transactions"), ({ transactions, total }) => [
-      Table("Transactions", transactions, [
-        ["Transactional id", (each) => each.transactionalId ?? "–", "wrap"],
-        ["State", ({ state }) => Toned(ABORTABLE[state], state)],
-        ["Producer", ({ producerId }) => producerId, "number"],
-        ["Open for", ({ ageMs }) => span(ageMs && ageMs / 1000), "number"],
-        counted("Records that wait", "blockedRecords"),
-        ["Partitions", ({ partitions }) => partitions.map(place).join(", "), "wrap"],
-        ["Action", (each) => AbortButton(each, session)],
-      ]),
-      total > transactions.length && Soft(`These are the first of ${count(total)}; open ones come first.`),
+      Table(
+        "Transactions",
+        transactions,
+        [
+          ["Transactional id", (each) => each.transactionalId ?? "–", "wrap"],
+          ["State", ({ state }) => Toned(ABORTABLE[state], state)],
+          ["Producer id", ({ producerId }) => producerId, "number"],
+          ["Open for", ({ ageMs }) => span(ageMs && ageMs / 1000), "number"],
+          counted("Blocked records", "blockedRecords"),
+          ["Partitions", ({ partitions }) => partitions.map(place).join(", "), "wrap"],
+          ["Action", (each) => AbortButton(each, session)],
+        ],
+        { empty: "There are no transactions." },
+      ),
+      total > transactions.length &&
+        Soft(`Showing ${count(transactions.length)} of ${count(total)}, open transactions first.`),
     ]),
     Command(chronik("transactions list")),
     query.do?.startsWith("abort") && Abort(query.on, query.do === "abort-hanging"),
