@@ -2,8 +2,8 @@ package io.chronik.transactions;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.server.metrics.Families;
 import io.chronik.server.metrics.MetricCollector;
+import io.chronik.server.metrics.MetricFamilies;
 import io.chronik.transactions.coordinator.TransactionMeter;
 import io.chronik.transactions.coordinator.Transactions;
 import java.util.EnumMap;
@@ -49,13 +49,13 @@ final class TransactionMetrics implements TransactionMeter, MetricCollector {
     }
 
     @Override
-    public void collect(Families families) {
+    public void collect(MetricFamilies families) {
         collectOutcomes(families);
         collectMarkers(families);
         collectCoordinator(families);
     }
 
-    private void collectOutcomes(Families families) {
+    private void collectOutcomes(MetricFamilies families) {
         String prefix = "chronik_transactions_";
         families.counter(prefix + "started", "Transactions started on this coordinator.", sum(Count.STARTED));
         families.counter(prefix + "committed", "Transactions committed.", sum(Count.COMMITTED));
@@ -63,7 +63,7 @@ final class TransactionMetrics implements TransactionMeter, MetricCollector {
         families.counter(prefix + "timed_out", "Transactions aborted because they timed out.", sum(Count.TIMED_OUT));
     }
 
-    private void collectMarkers(Families families) {
+    private void collectMarkers(MetricFamilies families) {
         families.gauge(
                 "chronik_transaction_markers_waiting",
                 "Transaction markers that have not been written to their partition yet.",
@@ -82,7 +82,7 @@ final class TransactionMetrics implements TransactionMeter, MetricCollector {
                 sum(Count.ENDS_WAITING));
     }
 
-    private void collectCoordinator(Families families) {
+    private void collectCoordinator(MetricFamilies families) {
         Transactions transactions = coordinator;
         Optional<Integer> open = transactions == null ? Optional.of(0) : openCount(transactions);
         if (open.isPresent())

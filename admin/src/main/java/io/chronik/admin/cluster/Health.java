@@ -22,7 +22,7 @@ public record Health(
         return of(members, partitions, List.of());
     }
 
-    /// `limits`: the [MemoryWarnings].
+    /// `limits`: the [NodeWarnings].
     public static Health of(ClusterNodes members, PartitionHealth partitions, List<String> limits) {
         List<String> problems = problems(members, partitions);
         List<String> warnings = warnings(members, partitions);

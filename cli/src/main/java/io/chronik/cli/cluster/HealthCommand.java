@@ -2,7 +2,7 @@ package io.chronik.cli.cluster;
 
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
-import io.chronik.admin.cluster.MemoryWarnings;
+import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.cli.client.ClientCommand;
 import org.apache.kafka.clients.admin.Admin;
@@ -36,7 +36,7 @@ public final class HealthCommand extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         ClusterNodes members = ClusterNodes.of(admin);
-        Health health = Health.of(members, PartitionHealth.of(admin), MemoryWarnings.of(admin, members));
+        Health health = Health.of(members, PartitionHealth.of(admin), NodeWarnings.of(admin, members));
         output.show(health, out -> {
             out.println(health.status());
             out.println("NODES               " + health.nodes());

@@ -7,10 +7,10 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.DrainSetting;
 import io.chronik.admin.cluster.Health;
-import io.chronik.admin.cluster.MemoryWarnings;
 import io.chronik.admin.cluster.MovePlan;
 import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.admin.cluster.NodeStatus;
+import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.StatsSample;
@@ -95,7 +95,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
         Map<Integer, Double> diskFree = new TreeMap<>();
         samples.forEach((node, steps) -> diskFree.put(node, steps.getLast().diskFreeShare()));
         List<String> limits =
-                allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? MemoryWarnings.of(admin, nodes) : List.of();
+                allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? NodeWarnings.of(admin, nodes) : List.of();
         return new Overview(
                 HealthSummary.of(Health.of(nodes, partitions, limits), nodes.controller() != null, diskFree),
                 nodes.nodes().size(),

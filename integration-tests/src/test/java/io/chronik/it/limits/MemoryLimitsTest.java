@@ -4,7 +4,7 @@ import static io.chronik.it.limits.LimitedNode.assertOk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.cluster.ClusterNodes;
-import io.chronik.admin.cluster.MemoryWarnings;
+import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.TempDirs;
@@ -120,7 +120,7 @@ class MemoryLimitsTest {
             ClusterNodes members = ClusterNodes.of(admin);
             return Awaitility.await()
                     .pollDelay(Duration.ZERO)
-                    .until(() -> MemoryWarnings.of(admin, members), warnings -> !warnings.isEmpty());
+                    .until(() -> NodeWarnings.of(admin, members), warnings -> !warnings.isEmpty());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.chronik.groups.monitoring;
 
-import io.chronik.server.metrics.Families;
+import io.chronik.server.metrics.MetricFamilies;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,7 +26,7 @@ record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, 
         boolean lagKnown = true;
     }
 
-    static void collect(List<GroupMetrics> groups, Families families) {
+    static void collect(List<GroupMetrics> groups, MetricFamilies families) {
         int reported = 0;
         for (GroupMetrics group : groups) {
             group.collectMembers(families);
@@ -43,7 +43,7 @@ record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, 
         }
     }
 
-    private void collectMembers(Families families) {
+    private void collectMembers(MetricFamilies families) {
         families.gauge("kafka_consumergroup_members", "Members of the group.", members, "consumergroup", name);
         events.forEach((event, count) -> families.counter(
                 "chronik_consumergroup_events",
@@ -55,7 +55,7 @@ record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, 
                 event));
     }
 
-    private void collectOffset(Offset offset, Families families) {
+    private void collectOffset(Offset offset, MetricFamilies families) {
         String[] labels = {"consumergroup", name, "topic", offset.topic, "partition", Integer.toString(offset.partition)
         };
         families.gauge("kafka_consumergroup_current_offset", "Committed offset.", offset.committedOffset, labels);
@@ -73,7 +73,7 @@ record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, 
                     labels);
     }
 
-    private void collectSums(String topic, Sums sum, Families families) {
+    private void collectSums(String topic, Sums sum, MetricFamilies families) {
         String[] labels = {"consumergroup", name, "topic", topic};
         families.gauge(
                 "kafka_consumergroup_current_offset_sum",

@@ -4,8 +4,8 @@ import io.chronik.groups.coordinator.GroupStatus;
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
-import io.chronik.server.metrics.Families;
 import io.chronik.server.metrics.MetricCollector;
+import io.chronik.server.metrics.MetricFamilies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
     }
 
     @Override
-    public void collect(Families families) {
+    public void collect(MetricFamilies families) {
         List<GroupStatus> all = statuses().orElse(List.of());
         Map<TopicPartition, Long> ends = ends(all);
         Map<GroupStatus.Offset, Long> lagSeconds = lagSeconds(

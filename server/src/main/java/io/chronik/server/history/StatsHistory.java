@@ -6,7 +6,7 @@ import io.chronik.log.LogStore;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.metrics.NodeMetrics;
-import io.chronik.server.metrics.Traffic;
+import io.chronik.server.metrics.TrafficTotals;
 import io.chronik.server.net.DelegatingRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class StatsHistory implements Sampler.Probe {
     private final NodeMetrics metrics;
     private final LogStore store;
     private final PartitionRegistry registry;
-    private Traffic previous;
+    private TrafficTotals previous;
     private volatile List<StatsSample> history = List.of();
 
     public StatsHistory(NodeMetrics metrics, LogStore store, PartitionRegistry registry) {
@@ -43,12 +43,12 @@ public final class StatsHistory implements Sampler.Probe {
 
     @Override
     public void sample() {
-        Traffic before = previous;
+        TrafficTotals before = previous;
         previous = metrics.traffic();
         remember(stats(before, previous));
     }
 
-    private StatsSample stats(Traffic before, Traffic now) {
+    private StatsSample stats(TrafficTotals before, TrafficTotals now) {
         double seconds = (now.timeNs() - before.timeNs()) / 1e9;
         LogStore.Usage disk = store.usage();
         long underReplicated = registry.all().stream()

@@ -10,7 +10,7 @@ final class BlockedReadMetrics {
 
     private BlockedReadMetrics() {}
 
-    static void collect(Families families, MetricsSource.State state) {
+    static void collect(MetricFamilies families, MetricsSource.State state) {
         Map<String, Long> ages = new TreeMap<>();
         int late = 0;
         for (MetricsSource.Partition partition : state.partitions()) {

@@ -17,7 +17,7 @@ final class CertificateMeters implements CertificateMeter {
         ends.put(shownBy, end);
     }
 
-    void collect(Families families, Instant now) {
+    void collect(MetricFamilies families, Instant now) {
         ends.forEach((shownBy, end) -> families.gauge(
                 "chronik_certificate_days_left",
                 "Days until the certificate ends that a listener, or the node, shows; negative when it has.",

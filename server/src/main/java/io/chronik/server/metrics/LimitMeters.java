@@ -15,7 +15,7 @@ final class LimitMeters implements ThrottleMeter {
         waits.computeIfAbsent(kind, _ -> new LongAdder()).increment();
     }
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         waits.forEach((kind, count) -> families.counter(
                 "chronik_throttles",
                 "Requests whose clients had to wait because of a quota.",

@@ -17,7 +17,7 @@ final class LoginMeters implements AuthenticationMeter {
                 .increment();
     }
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         ended.forEach((kind, count) -> families.counter(
                 "chronik_logins",
                 "Logins by SASL that were accepted or refused.",

@@ -4,5 +4,5 @@ package io.chronik.server.metrics;
 /// briefly.
 @FunctionalInterface
 public interface MetricCollector {
-    void collect(Families families);
+    void collect(MetricFamilies families);
 }

@@ -56,12 +56,12 @@ public interface MetricsSource {
             long startOffset,
             long endOffset,
             long sizeBytes,
-            Undecided undecided) {}
+            UnstableRecords undecided) {}
 
     /// What readers of committed records can't have yet: how many records there are from the last stable offset to
     /// the high watermark, for how long they have waited for the same transaction, and whether it may last as long.
-    record Undecided(long records, long ageMs, boolean late) {
-        public static final Undecided NONE = new Undecided(0, 0, false);
+    record UnstableRecords(long records, long ageMs, boolean late) {
+        public static final UnstableRecords NONE = new UnstableRecords(0, 0, false);
     }
 
     /// What the Raft library measures, under its own names. `state` is its word for what this node is; rates are a

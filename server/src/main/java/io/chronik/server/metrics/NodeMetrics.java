@@ -45,7 +45,7 @@ public final class NodeMetrics {
         }
 
         /// The name that exporters gave it before `jvm_memory_used_bytes`; dashboards ask for both.
-        static void collect(Families families) {
+        static void collect(MetricFamilies families) {
             MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
             String name = "jvm_memory_bytes_used";
             String help = "As jvm_memory_used_bytes.";
@@ -65,7 +65,7 @@ public final class NodeMetrics {
     private final LoginMeters logins = new LoginMeters();
     private final LimitMeters limits = new LimitMeters();
     private final CertificateMeters certificates = new CertificateMeters();
-    private final LedPartitions led = new LedPartitions();
+    private final MessagesInMeter led = new MessagesInMeter();
     private final RaftChannelMeters raftChannel = new RaftChannelMeters();
     private final List<MetricCollector> collectors = new CopyOnWriteArrayList<>();
     private volatile IntSupplier timeoutFactor = () -> 1;
@@ -146,8 +146,9 @@ public final class NodeMetrics {
         return topics.bytesIn();
     }
 
-    public Traffic traffic() {
-        return new Traffic(System.nanoTime(), led.messages(), topics.bytesIn(), topics.bytesOut(), storage.fsyncs());
+    public TrafficTotals traffic() {
+        return new TrafficTotals(
+                System.nanoTime(), led.messages(), topics.bytesIn(), topics.bytesOut(), storage.fsyncs());
     }
 
     /// The media type of a scrape.
@@ -173,9 +174,9 @@ public final class NodeMetrics {
     }
 
     private MetricSnapshots own() {
-        Families families = new Families();
+        MetricFamilies families = new MetricFamilies();
         Optional<State> state = source.state();
-        state.ifPresent(new ClusterFamilies(families)::collect);
+        state.ifPresent(new ClusterMetrics(families)::collect);
         state.ifPresent(now -> BlockedReadMetrics.collect(families, now));
         Optional<Set<String>> known = state.map(State::topicsHere);
         known.ifPresent(topics::expect);
@@ -193,12 +194,12 @@ public final class NodeMetrics {
                 timeoutFactor.getAsInt());
         logins.collect(families);
         limits.collect(families);
-        MemoryFamilies.collect(families, memory.get());
+        MemoryMetrics.collect(families, memory.get());
         certificates.collect(families, Instant.now());
         raftChannel.collect(families);
         Jvm.THREADS.collect(families);
         Jvm.collect(families);
-        DiskTraffic.collect(families);
+        DiskIoMetrics.collect(families);
         collectors.forEach(collector -> collector.collect(families));
         return families.build();
     }

@@ -16,7 +16,7 @@ final class RaftChannelMeters implements MeteredTransport.Meter {
     private final LongAdder bytesOut = new LongAdder();
     private final LongAdder bytesIn = new LongAdder();
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         families.counter(PREFIX + "request", "Requests to other voters.", requests.sum());
         families.counter(PREFIX + "response", "Answers of other voters.", answers.sum());
         families.counter(PREFIX + "outgoing_byte", "Bytes of requests to other voters.", bytesOut.sum());

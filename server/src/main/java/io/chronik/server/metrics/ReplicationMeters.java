@@ -56,7 +56,7 @@ public final class ReplicationMeters implements ReplicationMeter {
         throttledFetched.add(bytes);
     }
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         String manager = "kafka_server_replicamanager_";
         families.counter(manager + "isrshrinks", "In-sync sets made smaller by leaders here.", shrinks.sum());
         families.counter(manager + "isrexpands", "In-sync sets made larger by leaders here.", expands.sum());

@@ -53,7 +53,7 @@ final class RequestMeters implements NetworkMeter {
         refused.computeIfAbsent(listener, _ -> new LongAdder()).increment();
     }
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         refused.forEach((listener, count) -> families.counter(
                 "chronik_tls_refused",
                 "Connections that did not get through their TLS handshake.",
@@ -71,7 +71,7 @@ final class RequestMeters implements NetworkMeter {
                 "all"));
     }
 
-    private static void collect(Families families, ApiKeys api, Times times) {
+    private static void collect(MetricFamilies families, ApiKeys api, Times times) {
         String[] label = {"request", api.name};
         families.summary(PREFIX + "totaltimems", "From arrival to reply.", times.total, NS_PER_MS, label);
         families.summary(PREFIX + "localtimems", "In the request's handler.", times.local, NS_PER_MS, label);

@@ -20,7 +20,7 @@ final class SentinelMeters implements SentinelMeter {
         connections.add(ended);
     }
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         families.gauge("chronik_sentinel_watching", "1 if a sentinel watches this process.", watched ? 1 : 0);
         families.counter(
                 "chronik_sentinel_standstills",

@@ -22,11 +22,11 @@ final class StorageMeters {
         failures.increment();
     }
 
-    Traffic.Durations fsyncs() {
-        return new Traffic.Durations(fsyncNs);
+    TrafficTotals.Durations fsyncs() {
+        return new TrafficTotals.Durations(fsyncNs);
     }
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         families.histogram("chronik_wal_fsync_seconds", "Time to make a group of appends durable.", fsyncNs, 1e9);
         families.histogram("chronik_group_commit_batch_bytes", "Bytes made durable together.", batchBytes, 1);
         families.histogram("chronik_group_commit_partitions", "Partitions made durable together.", partitions, 1);

@@ -20,7 +20,7 @@ final class ThreadMeters {
         return new Sample(System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(uptimeMs), 0);
     }
 
-    void collect(Families families) {
+    void collect(MetricFamilies families) {
         if (!threads.isThreadCpuTimeSupported() || !threads.isThreadCpuTimeEnabled()) return;
         ThreadInfo[] all = threads.getThreadInfo(threads.getAllThreadIds());
         families.gauge(

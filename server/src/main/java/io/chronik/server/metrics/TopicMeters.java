@@ -87,7 +87,7 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
 
     /// Topics that are not `here` have no series. They are forgotten when the next scrape does not find them either: a
     /// topic that was made just now may be counted already.
-    void collect(Families families, Predicate<String> here) {
+    void collect(MetricFamilies families, Predicate<String> here) {
         collect(families, all);
         byTopic.forEach((topic, counts) -> {
             counts.absences = here.test(topic) ? 0 : counts.absences + 1;
@@ -96,7 +96,7 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
         byTopic.values().removeIf(counts -> counts.absences > 1);
     }
 
-    private static void collect(Families families, Counts counts, String... labels) {
+    private static void collect(MetricFamilies families, Counts counts, String... labels) {
         families.counter(PREFIX + "bytesin", "Record bytes appended.", counts.bytesIn.sum(), labels);
         families.counter(PREFIX + "bytesout", "Record bytes sent to consumers.", counts.bytesOut.sum(), labels);
         families.counter(

@@ -120,9 +120,9 @@ public final class NodeMetricsSource implements MetricsSource {
         return partitions;
     }
 
-    private static Undecided undecided(LateTransactions late, PartitionView view) {
+    private static UnstableRecords undecided(LateTransactions late, PartitionView view) {
         LastStableOffset end = view.lso();
-        return new Undecided(view.highWatermark() - end.offset(), late.ageMs(end), late.isLate(end));
+        return new UnstableRecords(view.highWatermark() - end.offset(), late.ageMs(end), late.isLate(end));
     }
 
     private static int storage(JoinedNode now) {

@@ -7,7 +7,7 @@ import io.chronik.server.metrics.MetricsSource.Partition;
 import io.chronik.server.metrics.MetricsSource.Raft;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.metrics.MetricsSource.Topic;
-import io.chronik.server.metrics.MetricsSource.Undecided;
+import io.chronik.server.metrics.MetricsSource.UnstableRecords;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,9 +23,9 @@ class NodeMetricsTest {
             List.of(new Node(1, "127.0.0.1:9092")),
             List.of(new Topic("a", 3)),
             List.of(
-                    new Partition("a", 0, 1, 1, true, 1, 1, 1, 5, 100, 4096, new Undecided(12, 90_500, false)),
-                    new Partition("a", 1, 1, 2, true, 3, 1, 2, 0, 20, 10, new Undecided(1, 2_000_000, true)),
-                    new Partition("b", 0, -1, 1, false, 1, 1, 1, 0, 0, 0, Undecided.NONE)),
+                    new Partition("a", 0, 1, 1, true, 1, 1, 1, 5, 100, 4096, new UnstableRecords(12, 90_500, false)),
+                    new Partition("a", 1, 1, 2, true, 3, 1, 2, 0, 20, 10, new UnstableRecords(1, 2_000_000, true)),
+                    new Partition("b", 0, -1, 1, false, 1, 1, 1, 0, 0, 0, UnstableRecords.NONE)),
             true,
             1,
             2,

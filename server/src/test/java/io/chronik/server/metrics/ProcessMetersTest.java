@@ -29,8 +29,8 @@ class ProcessMetersTest {
     @Test
     void theKernelsCountsAreFoundByTheirWholeNames() {
         List<String> lines = List.of("rchar: 7", "syscw: 1", "read_bytes: 4096", "write_bytes: 123456789012");
-        assertThat(DiskTraffic.find(lines, "read_bytes")).hasValue(4096);
-        assertThat(DiskTraffic.find(lines, "write_bytes")).hasValue(123_456_789_012L);
-        assertThat(DiskTraffic.find(lines, "cancelled_write_bytes")).isEmpty();
+        assertThat(DiskIoMetrics.find(lines, "read_bytes")).hasValue(4096);
+        assertThat(DiskIoMetrics.find(lines, "write_bytes")).hasValue(123_456_789_012L);
+        assertThat(DiskIoMetrics.find(lines, "cancelled_write_bytes")).isEmpty();
     }
 }

@@ -8,12 +8,12 @@ import io.prometheus.metrics.model.snapshots.Labels;
 
 /// What a node tells about topics and the quorum, under the names of kafka_exporter and of Strimzi's rules for
 /// Kafka's own metrics. Series with a topic are bounded.
-final class ClusterFamilies {
+final class ClusterMetrics {
     private static final int MAX_PARTITIONS = 20_000;
 
-    private final Families families;
+    private final MetricFamilies families;
 
-    ClusterFamilies(Families families) {
+    ClusterMetrics(MetricFamilies families) {
         this.families = families;
     }
 

@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// Offsets count messages, so nothing is counted on their way in: what a partition's offsets grew by while it was led
 /// here is enough. It stays in the sum when the topic is deleted or the leader is another one. Called on partitions'
 /// lanes and by scrapes.
-final class LedPartitions implements LeadershipListener {
+final class MessagesInMeter implements LeadershipListener {
     private static final int MAX_TOPICS = 20_000;
     private static final String NAME = "kafka_server_brokertopicmetrics_messagesin";
     private static final String HELP = "Messages appended and committed.";
@@ -65,7 +65,7 @@ final class LedPartitions implements LeadershipListener {
     }
 
     /// Topics that are not `here` any more have no series.
-    synchronized void collect(Families families, Predicate<String> here) {
+    synchronized void collect(MetricFamilies families, Predicate<String> here) {
         endedByTopic.keySet().removeIf(here.negate());
         Map<String, Long> byTopic = new TreeMap<>(endedByTopic);
         long all = ended;

@@ -13,8 +13,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
-class LedPartitionsTest {
-    private final LedPartitions led = new LedPartitions();
+class MessagesInMeterTest {
+    private final MessagesInMeter led = new MessagesInMeter();
     private final TopicIdPartition a0 = new TopicIdPartition(Uuid.randomUuid(), 0, "a");
     private final TopicIdPartition b0 = new TopicIdPartition(Uuid.randomUuid(), 0, "b");
     private final AtomicLong endOfA = new AtomicLong(1000);
@@ -26,7 +26,7 @@ class LedPartitionsTest {
 
     /// By topic; the sum under the empty name.
     private Map<String, Long> messages(Predicate<String> here) {
-        Families families = new Families();
+        MetricFamilies families = new MetricFamilies();
         led.collect(families, here);
         MetricSnapshots collected = families.build();
         return ((CounterSnapshot) collected.get(0))

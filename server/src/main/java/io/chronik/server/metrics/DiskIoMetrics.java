@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /// What this process had the disk read and write, as Linux counts it.
-final class DiskTraffic {
+final class DiskIoMetrics {
     private static final Path COUNTS = Path.of("/proc/self/io");
     private static final String PREFIX = "kafka_server_kafkaserver_linux_disk_";
 
-    private DiskTraffic() {}
+    private DiskIoMetrics() {}
 
     /// Other systems have no such file, and some containers do not let it be read.
-    static void collect(Families families) {
+    static void collect(MetricFamilies families) {
         List<String> lines;
         try {
             lines = Files.readAllLines(COUNTS);

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Collects the samples of one scrape by family. Labels are given as name, value, name, value…
-public final class Families {
+public final class MetricFamilies {
     private static final double[] QUANTILES = {0.5, 0.75, 0.95, 0.98, 0.99, 0.999};
 
     private final Map<String, GaugeSnapshot.Builder> gauges = new LinkedHashMap<>();

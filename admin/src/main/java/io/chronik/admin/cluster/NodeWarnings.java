@@ -14,11 +14,11 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// The memory limits that are nearly reached, as Chronik's nodes describe them in a read-only setting.
-public final class MemoryWarnings {
+public final class NodeWarnings {
     private static final String SETTING = "chronik.memory.warnings";
     private static final int TIMEOUT_MS = 2_000;
 
-    private MemoryWarnings() {}
+    private NodeWarnings() {}
 
     /// Each once. A node adds none when it is not Chronik, does not answer in time, or denies DESCRIBE_CONFIGS.
     public static List<String> of(Admin admin, ClusterNodes members) {

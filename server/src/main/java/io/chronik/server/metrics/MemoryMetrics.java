@@ -4,10 +4,10 @@ import io.chronik.server.memory.NodeMemory;
 import java.util.List;
 
 /// The memory limits, by kind.
-final class MemoryFamilies {
-    private MemoryFamilies() {}
+final class MemoryMetrics {
+    private MemoryMetrics() {}
 
-    static void collect(Families families, List<NodeMemory.Use> uses) {
+    static void collect(MetricFamilies families, List<NodeMemory.Use> uses) {
         for (NodeMemory.Use use : uses) {
             String[] labels = {"kind", use.kind().key()};
             families.gauge("chronik_memory_used_bytes", "Estimated heap of a kind of state.", use.usedBytes(), labels);

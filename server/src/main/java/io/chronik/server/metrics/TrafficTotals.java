@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import java.util.Arrays;
 
 /// What a node had done since its start at a monotonic time.
-public record Traffic(long timeNs, long recordsIn, long bytesIn, long bytesOut, Durations fsyncs) {
+public record TrafficTotals(long timeNs, long recordsIn, long bytesIn, long bytesOut, Durations fsyncs) {
     /// In nanoseconds.
     public static final class Durations {
         private final Distribution of;
