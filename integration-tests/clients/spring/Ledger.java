@@ -16,8 +16,8 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.transaction.KafkaTransactionManager;
 
-/// Books transfers: `Ledger BOOTSTRAP TRANSFERS ENTRIES`. A transfer is `ID PAYER PAYEE AMOUNT`; it takes its amount
-/// from one account and gives it to another, two entries in one transaction. Runs until it is ended.
+/// A Spring Kafka application that books transfers: `Ledger BOOTSTRAP TRANSFERS ENTRIES`. A transfer is `ID PAYER
+/// PAYEE AMOUNT`, and becomes a debit and a credit entry in one transaction. Runs until it is killed.
 @EnableKafka
 @Configuration(proxyBeanMethods = false)
 class Ledger {

@@ -14,7 +14,8 @@ import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 
-/// Counts words: `WordCount BOOTSTRAP SOURCE TARGET STATE_DIRECTORY`. Runs until it is ended.
+/// A Kafka Streams application that counts words: `WordCount BOOTSTRAP SOURCE TARGET STATE_DIRECTORY`. Runs until
+/// it is killed.
 final class WordCount {
     private static final Pattern WORD = Pattern.compile("\\p{L}+");
 

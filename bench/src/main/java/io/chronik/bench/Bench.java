@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/// `./chronik bench`: measures a node, beside Apache Kafka on the same machine. Exits with 0 when everything was
-/// measured, 1 when something failed, 2 when it was called wrongly.
+/// `./chronik bench`: measures Chronik beside Apache Kafka on the same machine. Exits with 0 if everything was
+/// measured, 1 if something failed, and 2 for invalid arguments.
 @Command(
         name = "chronik bench",
         mixinStandardHelpOptions = true,

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Alternates Chronik and Kafka, saves what was seen and renders the tables of bench/README.md and
+/// Measures Chronik and Kafka in turns, saves the results, and renders the tables of bench/README.md and
 /// bench/RESULTS.md.
 @Command(
         name = "compare",

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Measures cases with the brokers of each in turn, and every second time in the opposite order: none runs always after
-/// the same other.
+/// Runs each case with its brokers in turn. The order reverses every time, so that no broker always follows the
+/// same one.
 final class Comparison {
     /// `pairs` runs of each broker, of `seconds`. What comes in series comes `faults` times for Chronik and
     /// `kafkaFaults` times for Kafka, which takes ten times as long, spread over two rounds.

@@ -21,9 +21,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// The brokers of a comparison, single ones and clusters of several, of which one at a time runs and the others are
-/// stopped where they are (SIGSTOP): each
-/// keeps its compiled code, and none takes anything from another.
+/// The brokers and clusters of a comparison. One runs at a time, and the others are paused with SIGSTOP, so each
+/// keeps its compiled code and none takes resources from another.
 final class Fleet implements AutoCloseable {
     private static final long DELETION_NS = TimeUnit.SECONDS.toNanos(10);
 

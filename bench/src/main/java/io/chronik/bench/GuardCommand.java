@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The rows of `quick`, beside another Chronik instead of Kafka.
+/// Measures the rows of `quick` beside another build of Chronik instead of Kafka.
 @Command(
         name = "guard",
         mixinStandardHelpOptions = true,

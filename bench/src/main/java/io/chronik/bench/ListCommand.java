@@ -5,7 +5,7 @@ import io.chronik.bench.cases.Cases;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/// The names that `--case` takes.
+/// Lists the names that `--case` accepts.
 @Command(name = "list", mixinStandardHelpOptions = true, description = "The cases, with the brokers of each.")
 final class ListCommand implements Callable<Integer> {
     @Override

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What a reader must know to judge a figure.
+/// The facts about this machine that a reader needs to judge a result.
 final class Machine {
     private Machine() {}
 

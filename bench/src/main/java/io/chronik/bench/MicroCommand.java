@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/// The hot parts alone.
+/// Runs the JMH benchmarks of the hot paths.
 @Command(
         name = "micro",
         mixinStandardHelpOptions = true,

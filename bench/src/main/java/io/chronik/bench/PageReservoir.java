@@ -9,11 +9,12 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// Sees to it that a broker under load finds pages for the page cache that were in use until just now, as on a machine
-/// whose memory is full of page cache. A virtual machine gives memory that is free for some seconds back to its host,
-/// and the next use of such a page costs a fault there: ten times what writing to it costs, or nothing, by chance. So
-/// the bench holds pages itself (the holes of a sparse file, read into the page cache) and gives away as many as are
-/// taken.
+/// Makes sure that a broker under load gets recently used pages for the page cache, as on a machine whose memory is
+/// full of page cache.
+///
+/// A virtual machine returns memory to its host after it has been free for a few seconds. The next use of such a
+/// page can cost a fault on the host, ten times the cost of writing to it. To avoid that noise, the benchmark holds
+/// pages itself, by reading the holes of a sparse file, and releases as many as the broker takes.
 final class PageReservoir implements AutoCloseable {
     private static final long MIB = 1 << 20;
     private static final long SIZE_BYTES = 3072 * MIB;

@@ -1,7 +1,7 @@
 package io.chronik.bench;
 
-/// Tells when a rate that is measured again and again no longer rises: when two in a row were not at least 5 % above
-/// the best before them.
+/// Detects that a repeatedly measured rate has stopped rising: two measurements in a row are less than 5 % above
+/// the best one before them.
 final class Plateau {
     private static final double RISE = 1.05;
     private static final int ENOUGH = 2;

@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// What the machine can do.
+/// Measures the limits of this machine.
 @Command(
         name = "probe",
         mixinStandardHelpOptions = true,

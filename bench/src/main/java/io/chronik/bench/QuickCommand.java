@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// The headline table's rows that one node can show.
+/// Measures the single-node rows of the headline table.
 @Command(
         name = "quick",
         mixinStandardHelpOptions = true,

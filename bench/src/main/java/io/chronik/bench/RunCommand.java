@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// One broker that runs already.
+/// Measures a broker that is already running.
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// Unpacks this commit's distribution, measures cases with it and with Kafka, and leaves nothing
-/// behind. `brokers` picks those that take part of a case's.
+/// Unpacks this commit's distribution, measures cases with it and with Kafka, and cleans up. `brokers` selects
+/// which of a case's brokers take part.
 record SideBySide(Path work, boolean warmPages, Comparison.Plan plan, UnaryOperator<List<String>> brokers) {
     /// Adds what it sees to `results` and runs `afterEach` case. Returns what could not be measured, in words.
     List<String> measure(List<Case> cases, Results results, Runnable afterEach) {

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The tables in bench/README.md and bench/RESULTS.md.
+/// Renders the tables in bench/README.md and bench/RESULTS.md.
 @Command(
         name = "table",
         mixinStandardHelpOptions = true,

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
-/// Compiles a broker's code before anything counts: single records over many connections, large batches from the raw
-/// generator, large batches from the Java producer, and reading them. In turn until the rates no longer rise or the
-/// time is over; the same for every broker.
+/// Lets the JIT compile a broker's code before the measurement. It cycles through single records over many
+/// connections, large batches from the raw generator, large batches from the Java producer, and consuming, until
+/// the rates stop rising or time runs out. Every broker gets the same warm-up.
 final class WarmUp {
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final Shape SINGLE_RECORDS = new Shape(64, 1, 64, 1, 100);

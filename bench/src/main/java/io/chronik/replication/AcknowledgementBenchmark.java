@@ -13,7 +13,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
-/// From the durable end to the acknowledgement: 64 waiting replies, one move of the high watermark.
+/// The path from a completed sync to the acknowledgements: 64 waiting responses and one advance of the high
+/// watermark.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

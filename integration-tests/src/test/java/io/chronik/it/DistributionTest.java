@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The tar.gz that Maven has built, unpacked somewhere else: its class archive (ADR 0013).
+/// Unpacks the tar.gz that Maven has built into another directory, and tests it with its AOT cache (ADR 0013).
 @Tag("node")
 @Order(5) // It waits: others work meanwhile.
 class DistributionTest {

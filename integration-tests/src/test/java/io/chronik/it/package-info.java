@@ -1,4 +1,4 @@
-/// Real processes and clients against a node; this package has the tests of the `chronik` command itself.
+/// Integration tests with real processes and real clients. This package tests the `chronik` command itself.
 @NullMarked
 package io.chronik.it;
 

@@ -36,8 +36,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/// The group, transaction and Produce APIs of a simulated node. The features register them as they do in a real
-/// node; only their coordinators run on lanes instead of threads.
+/// The group and transaction request handlers of one simulated process, wired as in a real node.
 public final class ClientApis {
     private static final GroupSettings GROUPS = GroupSettings.of(Map.of("offsets.commit.timeout.ms", "400"));
     private static final TransactionSettings TRANSACTIONS = TransactionSettings.of(Map.of());

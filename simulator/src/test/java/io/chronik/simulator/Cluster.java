@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// All of a simulated cluster: 3 to 5 nodes, what they agree on, a network, clients, and who watches them.
+/// A whole simulated cluster: 3 to 5 nodes, their metadata quorum, a network, clients, and the oracles that check
+/// them.
 public final class Cluster {
     private static final boolean TRACE = Boolean.getBoolean("sim.trace");
 

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/// Many seeds, or the one of `-Dsim.seed`.
+/// Runs many seeds, or only the one in `-Dsim.seed`.
 class ClusterSimulationTest {
     private static final int SEEDS = Integer.getInteger("sim.seeds", 3_000);
     private static final int MAX_REPORTED = 10;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A seed is a bug report only when it says the same everywhere.
+/// A seed reproduces a bug only if it runs the same way everywhere.
 class DeterminismTest {
     private static final int SEEDS = 20;
 

@@ -19,8 +19,8 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/// The leader's side of replication for one partition, in place of the server's sessions: answers a follower when
-/// there is something for it, reading outside the partition's lane from a state that may be old by then.
+/// Replaces the server's replica fetch sessions for one partition. It responds to a follower when there are records
+/// for it. Like the real session, it reads outside the partition's lane, from a view that may already be stale.
 final class FollowerFetches implements LogEndListener, HighWatermarkListener {
     interface Reply {
         void on(FetchResult fetched);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Does to a cluster what [Faults] says, until it is told to stop.
+/// Injects the seed's [Faults] into a cluster until it is told to stop.
 final class Nemesis {
     private final Cluster cluster;
     private final SeededRandom chance;

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A cluster that is slow but whole keeps its leaders and its clients. The simulated session timeout is 300 ms.
+/// A slow but healthy cluster keeps its leaders and its clients. The simulated session timeout is 300 ms.
 class OverloadSimulationTest {
     private static final long SETTLED_MS = 2_500;
 

@@ -19,8 +19,8 @@ import org.apache.kafka.common.requests.AlterPartitionRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
-/// One connection from a process to the internal listener of a node, both ends of it. When the network loses a message
-/// nothing comes through any more, and the client notices some time later; the server does when it is told.
+/// Both ends of one connection from a process to a node's internal listener. Once the network loses a message,
+/// nothing more gets through. The client notices after a delay, and the server only when it is notified.
 final class PeerWire {
     private final Cluster cluster;
     private final int from;

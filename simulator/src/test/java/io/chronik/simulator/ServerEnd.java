@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// A connection as the process sees it that was connected to.
+/// The server's side of a connection.
 public final class ServerEnd implements ClientConnection {
     private final SimulatedProcess process;
     private final long id;

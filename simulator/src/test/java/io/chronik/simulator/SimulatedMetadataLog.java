@@ -31,8 +31,8 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData.TopicData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/// One process' part in the [SimulatedQuorum], in place of `RaftHost`: it applies to the real image what it hears to be
-/// committed, knows some leader, and answers who proposed here.
+/// Replaces `RaftHost` in one process, on top of the [SimulatedQuorum]. It applies committed entries to the real
+/// image, tracks a possibly stale leader, and completes this process's proposals.
 public final class SimulatedMetadataLog implements MetadataLog {
     static final int NOBODY = Leader.NONE;
     private static final int POLL_MS = 50;

@@ -46,7 +46,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// A machine with one disk, and the process on it when there is one: put together as `Node` does it.
+/// A machine with one disk, and the node process that runs on it, if any. The process is wired as in a real node.
 public final class SimulatedNode {
     private static final Path DATA = Path.of("/data");
     private static final String CLUSTER_ID = "simulated";

@@ -19,7 +19,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
-/// One process' connections to the internal listeners of others: in place of the sockets.
+/// Replaces the sockets from one process to the internal listeners of other nodes.
 final class SimulatedPeers implements PeerNetwork {
     private record Key(int node, Purpose purpose) implements Comparable<Key> {
         @Override

@@ -15,10 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// What a majority of voters agrees on, in place of Raft: one log of commands, one leader in an epoch, what is
-/// committed stays. Everything else is as bad as Raft may be: commits are late, a leader that can't reach a majority
-/// commits nothing and does not know that it was replaced, what was proposed is lost or committed without its
-/// proposer's knowledge when the leader changes, and each node hears of all that late.
+/// Replaces Raft with a model that is correct by construction: one log of commands, one leader per epoch, and
+/// committed entries are never lost.
+///
+/// In every other way it behaves as badly as Raft allows. Commits are delayed. A leader without a majority commits
+/// nothing and does not know that it was replaced. When the leader changes, a proposal can be lost, or committed
+/// without its proposer knowing. Each node learns all of this late.
 public final class SimulatedQuorum {
     private static final int VOTERS = 3;
     private static final int LOOK_MS = 10;

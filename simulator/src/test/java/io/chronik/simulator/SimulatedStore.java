@@ -11,7 +11,7 @@ import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
-/// A node's log directory in one process, as its owners know it.
+/// One process's view of its node's log directory.
 final class SimulatedStore implements LogStore {
     private final SimulatedLogs logs;
     private final DiskSyncer syncer;

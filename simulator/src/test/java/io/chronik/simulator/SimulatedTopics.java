@@ -22,9 +22,9 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 
-/// The partitions of a simulated cluster by their index: those of topics with one partition, which clients write to;
-/// then, where the cluster has groups, those of `__consumer_offsets`, and where it has transactions, those of
-/// `__transaction_state`. Sizes are a thousandth of what is configured, so that segments roll.
+/// The partitions of a simulated cluster, by index. First come the single-partition topics that clients write to,
+/// then the partitions of `__consumer_offsets` if the seed has groups, then those of `__transaction_state` if it
+/// has transactions. Sizes are a thousandth of the configured ones, so that segments roll.
 public final class SimulatedTopics implements TopicSettingsSource {
     public static final String SEGMENT_BYTES = "segment.bytes";
     static final String MIN_IN_SYNC = "min.insync.replicas";

@@ -8,7 +8,8 @@ import io.chronik.simulator.oracle.Oracle;
 import java.lang.management.ManagementFactory;
 import java.util.function.Predicate;
 
-/// A few seconds of a cluster under one seed: first with faults, then in peace.
+/// Runs a cluster for a few virtual seconds under one seed: first with faults, then without, so that it can
+/// recover.
 public final class Simulation {
     private static final int FAULTS_MS = 3_000;
     private static final int QUIET_MS = 2_000;

@@ -1,4 +1,5 @@
-/// A cluster in one thread: real partition replicas on real logs, on disks, a network and a clock that a seed decides
-/// about. Start with [Simulation].
+/// A deterministic simulation of a cluster in one thread. Real replicas and logs run on simulated disks, a
+/// simulated network and a virtual clock, all driven by one seed. Start at [Simulation];
+/// docs/contributing/simulation.md explains how to run it.
 @org.jspecify.annotations.NullMarked
 package io.chronik.simulator;

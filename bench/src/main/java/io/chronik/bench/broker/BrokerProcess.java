@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// One broker with a data directory of its own. It can be paused (SIGSTOP), so that it takes nothing from another that
-/// is measured but keeps its compiled code. Ended with the bench, whatever happens.
+/// One broker process with its own data directory. It can be paused (SIGSTOP), so that it keeps its compiled code
+/// without disturbing the broker being measured. It is always killed when the benchmark exits.
 public final class BrokerProcess implements Brokers {
     private final Recipe recipe;
     private final Path directory;

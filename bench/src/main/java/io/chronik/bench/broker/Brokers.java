@@ -2,7 +2,7 @@ package io.chronik.bench.broker;
 
 import io.chronik.bench.load.Target;
 
-/// One broker or several that are one cluster.
+/// A single broker, or the brokers of one cluster.
 public interface Brokers extends AutoCloseable {
     Target target();
 

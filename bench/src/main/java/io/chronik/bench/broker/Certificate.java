@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The key and certificate that a broker of the bench shows: made by the JDK's keytool, and gone with the bench.
+/// A broker's TLS key and certificate. The JDK's keytool creates them, and they are deleted when the benchmark
+/// ends.
 record Certificate(Path directory) {
     /// Of a file that nobody else can read and that is gone soon.
     static final String PASSWORD = "bench-only";

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/// What the bench does with directories of brokers.
+/// File operations on the brokers' directories.
 public final class Directories {
     private Directories() {}
 

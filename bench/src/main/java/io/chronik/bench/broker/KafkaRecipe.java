@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Apache Kafka, each node with broker and controller in one process (KRaft), with the heap and the collector of its
-/// own start script, on the same Java as Chronik. `settings` are added to its defaults.
+/// Apache Kafka in KRaft mode, with broker and controller in one process. It has the heap and garbage collector of
+/// Kafka's start script, and the same Java as Chronik. `settings` are added to its defaults.
 public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String, String> settings) implements Recipe {
     /// Kafka's `kafka-run-class.sh` and `kafka-server-start.sh`.
     public static final List<String> FLAGS = List.of(

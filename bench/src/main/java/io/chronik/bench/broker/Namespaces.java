@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A network namespace per node, joined by a bridge on which the clients are, too. Needs root and `ip`.
+/// One network namespace per node, joined by a bridge that the clients are also on. Needs root and `ip`.
 ///
-/// A node is cut off by wrong hardware addresses on both sides: packets reach no one and nobody is told.
+/// To partition a node, both sides get wrong hardware addresses, so packets vanish without an error.
 public final class Namespaces implements AutoCloseable {
     private static final String NOBODY = "02:00:00:00:00:01";
     private static final int CLIENTS = 254;

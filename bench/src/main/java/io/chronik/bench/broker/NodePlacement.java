@@ -5,9 +5,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Which node of how many this one is; ids count from 1. Clients connect to a node's port, other nodes to the next one.
-/// `namespace` is what its start command is an argument of, empty on the machine itself. `listeners` are more for
-/// clients, as NAME://host:port.
+/// A node's place in its cluster. Ids start at 1. Clients connect to the node's port, and other nodes to the next
+/// port. `namespace` is the prefix of its start command, and is empty outside a network namespace. `listeners` are
+/// additional client listeners, as NAME://host:port.
 public record NodePlacement(
         int id, List<String> hosts, List<Integer> ports, List<String> namespace, List<String> listeners) {
     private static final String LOOPBACK = "127.0.0.1";

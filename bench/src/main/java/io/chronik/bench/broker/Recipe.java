@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// How one kind of broker is prepared and started. `prepare` are commands that run to their end before the start (a
-/// format step; its time is not part of the start's).
+/// How to prepare and start one kind of broker. The `prepare` commands, such as a format step, finish before the
+/// start and are not included in the start time.
 public interface Recipe {
     String name();
 

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/// A single broker that has three listeners: an open one, whose clients may do everything, one with TLS, and one with a
-/// login and without TLS. It looks at rules (ACLs).
+/// A single broker with an authorizer and three listeners: plaintext, whose clients may do everything, TLS, and
+/// SASL without TLS.
 public final class SecuredBroker implements Brokers {
     private static final String MECHANISM = "SCRAM-SHA-256";
     private static final String MASTER = "master";

@@ -5,8 +5,8 @@ import io.chronik.bench.load.Metric;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What something costs, where some percent are looked for: one broker without it, with, with, without, and so on. What
-/// drifts comes to both alike.
+/// Measures a cost of a few percent on one broker, in the order without, with, with, without, and so on. Drift then
+/// affects both variants equally.
 final class AlternatingRuns {
     /// Of a turn: connections, a login, metadata, and until the sender runs smoothly.
     static final double WARM_UP_SECONDS = 0.3;

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// Kills nodes of a cluster that has no processor to spare: each of 12 partitions is written to, 500 single records a
-/// second with acks=all, which is more than two cores can do.
+/// Kills nodes of a cluster whose CPUs are saturated. Each of 12 partitions gets 500 single records a second with
+/// acks=all, which is more than two cores can handle.
 final class BusyClusters {
     static final String ALL_AGAIN_SECONDS = "allAgainSeconds";
     private static final int PARTITIONS = 12;

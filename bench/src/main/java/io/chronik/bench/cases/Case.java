@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// One thing that is measured, in the same way for every broker. `brokers` are the ones it makes sense for.
+/// One measurement, made in the same way for every broker. `brokers` are the ones that it applies to.
 public sealed interface Case {
     String name();
 

@@ -6,7 +6,7 @@ import io.chronik.bench.load.RawProducers.Shape;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Everything that can be measured.
+/// The list of all cases.
 public final class Cases {
     public static final String CHRONIK = "chronik";
     public static final String KAFKA = "kafka";

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/// Three nodes with three replicas of everything and acks=all. Each run of these cases has a cluster of its own.
+/// Cases with three nodes, three replicas and acks=all. Each run gets a new cluster.
 public final class Clusters {
     public static final int NODES = 3;
     static final Map<String, String> TWO_IN_SYNC = Map.of("min.insync.replicas", "2");

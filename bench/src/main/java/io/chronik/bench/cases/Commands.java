@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How long a person waits for the command line.
+/// Measures how long CLI commands take.
 final class Commands {
     /// Of `chronik version`, by that of `java -version`.
     static final String VERSION_RATIO = "versionRatio";

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// How long an ordinary producer waits when a node goes away, and again when it comes back: three nodes, three
-/// replicas, two of them needed, 500 records a second. All faults of a run happen to one cluster, one after the other.
+/// Measures how long a producer with default settings waits when a node fails, and again when it returns. The
+/// cluster has three nodes, three replicas and `min.insync.replicas=2`, and gets 500 records a second. All faults
+/// of a run hit the same cluster, one after the other.
 final class Failovers {
     private static final int STEADY_SECONDS = 3;
 

@@ -12,8 +12,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Nothing may happen to a healthy cluster, however busy it is: no election of the quorum or of a partition, nobody
-/// fenced, nobody out of sync.
+/// Checks that a healthy cluster stays stable under full load: no controller or leader election, no fenced node,
+/// and no ISR shrink.
 final class HealthyClusterSoak {
     private static final int PARTITIONS = 12;
 

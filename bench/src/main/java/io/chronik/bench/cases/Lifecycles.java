@@ -15,7 +15,7 @@ import io.chronik.bench.load.Topics;
 import io.chronik.bench.machine.ProcessFigures;
 import java.nio.file.Path;
 
-/// Start, idle, stop. Each run has a broker of its own.
+/// Measures starting, idling and stopping. Each run gets a new broker.
 final class Lifecycles {
     static final String START_SECONDS = "startSeconds";
     static final String START_CPU_SECONDS = "startCpuSeconds";

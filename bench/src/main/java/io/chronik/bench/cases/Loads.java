@@ -11,7 +11,7 @@ import io.chronik.bench.load.Topics;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
-/// The loads, each on a topic of its own that is counted, read back and deleted afterwards.
+/// The produce and consume loads. Each uses a new topic, which is then counted, read back and deleted.
 final class Loads {
     private static final double WARM_UP_SECONDS = 1;
     private static final int LINGER_MS = 5;

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// What many topics and partitions cost. Each run has a broker of its own.
+/// Measures the cost of many topics and partitions. Each run gets a new broker.
 final class ManyPartitions {
     private static final String CREATE_SECONDS = "createSeconds";
     private static final String HEAP_PER_PARTITION = "heapBytesPerPartition";

@@ -27,9 +27,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 
-/// A million partitions (10,000 topics of 100, three replicas each on 30 nodes) in the metadata state machine: in a JVM
-/// of its own, with a node's flags. The snapshot file here has the commands and their lengths; a node's own has batch
-/// headers and checksums as well.
+/// Measures the metadata state machine with a million partitions: 10,000 topics of 100, with three replicas on 30
+/// nodes. It runs in a separate JVM with a node's flags. Its snapshot file has only the commands and their lengths,
+/// while a node's also has batch headers and checksums.
 public final class MetadataSize {
     private static final int TOPICS = 10_000;
     private static final int PARTITIONS = 100;

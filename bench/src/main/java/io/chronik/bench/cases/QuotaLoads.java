@@ -14,7 +14,7 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
-/// How much a client gets that has a quota and wants more.
+/// Measures the throughput of a client that tries to exceed its quota.
 public final class QuotaLoads {
     public static final String PRODUCE = "quota-produce";
     public static final String CONSUME = "quota-consume";

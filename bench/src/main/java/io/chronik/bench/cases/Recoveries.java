@@ -15,7 +15,8 @@ import io.chronik.bench.load.Topics;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A full broker that is killed while it is written to, and starts again. Each run has a broker of its own.
+/// Kills a broker with a large log while it is being written to, and measures its restart. Each run gets a new
+/// broker.
 final class Recoveries {
     static final String SERVED_AGAIN_SECONDS = "servedAgainSeconds";
     private static final int PARTITIONS = 3;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.acl.AclBinding;
 
-/// What TLS, a login and rules cost.
+/// Measures the cost of TLS, SASL and ACLs.
 final class SecuredLoads {
     private static final int RECORD_BYTES = 1024;
     private static final int BATCH_BYTES = 64 << 10;

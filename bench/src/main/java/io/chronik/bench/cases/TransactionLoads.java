@@ -9,8 +9,8 @@ import io.chronik.bench.load.TransactionalProducers;
 import io.chronik.bench.load.TransactionalProducers.Shape;
 import java.util.List;
 
-/// Loads in transactions, each on a topic of its own. Afterwards readers of committed records find exactly what was
-/// committed.
+/// Transactional loads, each on a new topic. Afterwards, a `read_committed` consumer must find exactly the
+/// committed records.
 final class TransactionLoads {
     static final int[] PRODUCERS = {1, 8, 64};
     static final String LARGE = "transactions-large-1024b-64kib-12p";

@@ -10,9 +10,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-/// An ordinary Java producer with acks=all and its defaults that sends 500 records a second to one partition: the
-/// longest time between two acknowledgements is what a user feels of a fault. Every record must be acknowledged in
-/// the end.
+/// A Java producer with acks=all and default settings that sends 500 records a second to one partition. The longest
+/// gap between two acknowledgements is the outage that a user sees. Every record must be acknowledged in the end.
 public final class AckGaps implements AutoCloseable {
     private static final long PERIOD_NS = 2_000_000;
     private static final byte[] VALUE = new byte[100];

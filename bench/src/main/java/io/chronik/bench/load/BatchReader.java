@@ -19,8 +19,8 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// Reads a topic back batch by batch, for loads so long that the Java consumer would take as long again: every checksum
-/// must be right, and no offset left out.
+/// Verifies a topic batch by batch, for loads that the Java consumer would take too long to read. Every checksum
+/// must be correct, and no offset may be missing.
 public final class BatchReader {
     /// The last that names topics.
     private static final short VERSION = 12;

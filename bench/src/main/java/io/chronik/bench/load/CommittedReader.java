@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// The official Java consumer that reads committed records only.
+/// The official Java consumer with `isolation.level=read_committed`.
 public final class CommittedReader {
     private static final Duration POLL = Duration.ofMillis(500);
     private static final long GIVE_UP_NS = TimeUnit.SECONDS.toNanos(60);

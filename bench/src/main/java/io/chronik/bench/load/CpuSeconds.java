@@ -4,9 +4,9 @@ import io.chronik.bench.machine.MachineFigures;
 import io.chronik.bench.machine.ProcessFigures;
 import java.util.List;
 
-/// CPU seconds used so far, or between two moments: by the brokers' processes, and by the whole machine less this JVM,
-/// in which the clients run. The second also has what kernel threads do for the broker (write-back after a syncfs),
-/// and whatever else runs on the machine. NaN when the brokers' processes are not known.
+/// CPU seconds used so far, or between two moments. One figure is for the brokers' processes. The other is for the
+/// whole machine except this JVM, in which the clients run; it includes the kernel's writeback after a syncfs, and
+/// anything else on the machine. NaN if the brokers' processes are unknown.
 public record CpuSeconds(double broker, double machine) {
     static final CpuSeconds UNKNOWN = new CpuSeconds(Double.NaN, Double.NaN);
 

@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// One Metadata request on a connection of its own: the first thing that any client asks.
+/// Sends one Metadata request on a new connection, as every client does first.
 public final class MetadataPing {
     private static final short VERSION = 12;
     private static final int TIMEOUT_MS = 1000;

@@ -15,8 +15,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// The bytes of one Produce request (acks=all, one batch for one partition), made once and sent many times: only the
-/// correlation id changes. Reads its answers without building objects.
+/// A serialized Produce request (acks=all, one batch for one partition) that is built once and sent many times,
+/// with only the correlation id changed. It reads the responses without allocating.
 public final class ProduceFrame {
     private static final short VERSION = 11;
     private static final int CORRELATION_ID_AT = 4 + 2 + 2;

@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Official Java clients that would like more than their quota gives them, on a topic of one partition.
+/// Official Java clients that try to exceed their quota, on a topic with one partition.
 public final class QuotaClients {
     private static final int RECORD_BYTES = 1024;
     private static final Duration POLL = Duration.ofMillis(100);

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/// Many connections on one thread that send prepared requests and count the answers: costs so little that the broker is
-/// what is measured. Each connection has `inFlight` requests on the way (1: it waits for every acknowledgement) and
-/// goes round its partitions.
+/// Sends prepared requests over many connections from one thread, and counts the responses. It is cheap enough that
+/// the broker is the bottleneck. Each connection cycles through its partitions with `inFlight` outstanding
+/// requests; with 1, it waits for every acknowledgement.
 public final class RawProducers {
     /// `connections` x `inFlight` requests of `recordsPerBatch` x `recordBytes` over `partitions` partitions.
     public record Shape(int connections, int inFlight, int partitions, int recordsPerBatch, int recordBytes) {}

@@ -1,6 +1,6 @@
 package io.chronik.bench.load;
 
-/// How a client comes to a broker when it does not come plainly and without a name.
+/// The address and client settings for a listener with TLS or SASL.
 public enum SecuredAccess {
     /// With TLS, without a name.
     TLS,

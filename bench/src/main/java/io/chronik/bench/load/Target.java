@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Brokers under load: where they listen and, when they run on this machine and their processes are known, which those
-/// are. `security` is what clients need to be taken there, `ways` are other ways to the same brokers.
+/// The brokers under load: their addresses and, if they are known, their local processes. `security` has the
+/// settings that clients need to connect, and `ways` are other listeners of the same brokers.
 public record Target(String bootstrap, List<Long> pids, Map<String, String> security, Map<SecuredAccess, Target> ways) {
     public Target {
         pids = List.copyOf(pids);

@@ -24,7 +24,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/// The topics of one bench, made and counted through the Admin client.
+/// Creates the benchmark's topics and counts their records, through the Admin client.
 public final class Topics implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 240;
 

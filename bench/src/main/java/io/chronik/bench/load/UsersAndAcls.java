@@ -22,7 +22,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// Users of a broker and what they may do there.
+/// Creates users and ACLs on a broker.
 public final class UsersAndAcls implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 60;
     private static final int HASH_ROUNDS = 4096;

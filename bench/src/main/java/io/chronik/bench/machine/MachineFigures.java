@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What all processors together did, from `/proc/stat`: with the work of kernel threads (write-back), which stands in
-/// no process's account. Only differences mean something.
+/// The CPU time of the whole machine, from `/proc/stat`. It includes kernel threads (writeback), which no process
+/// is charged for. Only differences between two readings are meaningful.
 ///
-/// Counted is the time that is neither idle nor stolen: a kernel without a regular tick measures idle time, but
-/// samples the others, and misses most of what runs for less than a tick.
+/// The figure is the time that is neither idle nor stolen. A tickless kernel measures idle time exactly, but
+/// samples the other states, and misses most work that is shorter than a tick.
 public record MachineFigures(double busyCpuSeconds) {
     private static final double TICKS_PER_SECOND = 100;
 

@@ -6,7 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What Linux has accounted to one process, from `/proc`: the figures that a client on the same cores cannot blur.
+/// The resources that Linux has charged to one process, from `/proc`. A client on the same cores cannot distort
+/// these figures.
 public record ProcessFigures(double cpuSeconds, long residentBytes, int threads) {
     private static final double TICKS_PER_SECOND = 100;
     private static final int USER_TICKS = 11;

@@ -18,8 +18,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/// How long it takes until bytes written to one or many files are durable, by fdatasync and by syncfs, appended and
-/// over blocks that the files have already; and how many bytes per second that makes.
+/// Measures the latency and throughput of durable writes to one or many files, with fdatasync and with syncfs, for
+/// appends and for overwrites.
 public final class DiskProbe implements AutoCloseable {
     /// Key of a syncfs after 32 KiB to each of 1,000 files: what a half of the commit journal leaves them.
     public static final String THOUSAND_FILES = "syncfs1000Files32Kib";

@@ -2,8 +2,8 @@ package io.chronik.bench.probe;
 
 import java.util.Map;
 
-/// One thing that this machine was seen to do, with its figures by name (`p50Ms`, `mibPerSecond`, ...). `key` names it
-/// in result files, `what` on the console.
+/// One measured limit of this machine, with its figures by name (`p50Ms`, `mibPerSecond`, ...). `key` names it in
+/// result files, and `what` in the printed output.
 public record Limit(String key, String what, Map<String, Double> figures) {
     public static final String P50_MS = "p50Ms";
     public static final String P99_MS = "p99Ms";

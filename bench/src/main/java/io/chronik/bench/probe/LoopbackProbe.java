@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// What loopback can carry on this machine between two threads: bytes one way, written or sent from the page cache, and
-/// small requests with their answers. No client of a broker can be faster here.
+/// Measures loopback between two threads: one-way throughput, with write and with sendfile, and round trips of
+/// small requests. No broker client on this machine can be faster.
 final class LoopbackProbe {
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int FILE_BYTES = 256 << 20;

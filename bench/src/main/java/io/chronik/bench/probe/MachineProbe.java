@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What this disk, its page cache and loopback can do: the bounds of everything that a node can promise here.
+/// Measures the disk, the page cache and loopback, which bound what any broker can do on this machine.
 public final class MachineProbe {
     private MachineProbe() {}
 

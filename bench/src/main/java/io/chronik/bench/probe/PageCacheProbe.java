@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/// What it costs to write into the page cache, nothing synced: on pages that were free for a while, and on pages that
-/// were freed just now. On a virtual machine that gives free memory back to its host the first costs a fault there.
+/// Measures the cost of unsynced writes into the page cache, on pages that have been free for a while and on pages
+/// that were just freed. On a virtual machine that returns free memory to its host, the first kind costs a fault on
+/// the host.
 final class PageCacheProbe {
     private static final int MIB = 512;
     private static final long REST_NS = TimeUnit.SECONDS.toNanos(3);

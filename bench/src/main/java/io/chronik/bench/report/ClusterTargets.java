@@ -16,7 +16,7 @@ import io.chronik.bench.cases.Cases;
 import io.chronik.bench.report.TargetRow.Pick;
 import java.util.List;
 
-/// What the project promises of three nodes, row by row.
+/// The performance targets for three nodes.
 final class ClusterTargets {
     private static final Goal TOLD = new Goal.Told();
 

@@ -6,8 +6,7 @@ import io.chronik.bench.load.Metric;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Every load, on one node or three, with the figures of each broker, median and range, as Markdown: from the newest
-/// results that have it.
+/// Renders a Markdown table of every load, with each broker's median and range from the newest results.
 public final class FiguresTable {
     private static final List<String> METRICS = List.of(
             Metric.RECORDS_PER_SECOND,

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What most people ask first, beside Kafka, as Markdown: from the newest results that have both.
+/// Renders the Markdown table of the most important figures, from the newest results that have both Chronik and
+/// Kafka.
 public final class HeadlineTable {
     private static final String MORE = "more";
     private static final String LESS = "less";

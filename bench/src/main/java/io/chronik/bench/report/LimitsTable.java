@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/// What the machine can do beside what the brokers make of it, as Markdown: from the newest results that have both.
+/// Renders a Markdown table of the machine's limits and the share that each broker reaches, from the newest results
+/// that have both.
 public final class LimitsTable {
     private static final List<Row> ROWS = List.of(
             new Row(

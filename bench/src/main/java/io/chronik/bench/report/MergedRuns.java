@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Five pairs of all sustained loads take two hours, so they may be measured in several sittings: the pairs of one
-/// commit on one kind of machine add up.
+/// Combines the pairs of runs from one commit on one kind of machine. Five pairs of all sustained loads take two
+/// hours, so they may be measured in several sittings.
 final class MergedRuns {
     private static final List<String> SAME =
             List.of("commit", "processor", "cores", "memory", "kernel", "fileSystem", "java", "secondsOfARun");

@@ -2,7 +2,7 @@ package io.chronik.bench.report;
 
 import java.util.Locale;
 
-/// Numbers as people read them.
+/// Formats numbers for people to read.
 public final class Numbers {
     private Numbers() {}
 

@@ -3,7 +3,7 @@ package io.chronik.bench.report;
 import io.chronik.bench.cases.QuotaLoads;
 import java.util.List;
 
-/// How exact quotas are, row by row.
+/// The targets for the accuracy of quotas.
 final class QuotaTargets {
     private QuotaTargets() {}
 

@@ -5,8 +5,8 @@ import io.chronik.bench.load.Metric;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Headline figures of which this Chronik has lost more than a third against another one, in every pair of runs: a busy
-/// machine spoils some pairs, and a change of the code all of them.
+/// Finds headline figures in which this build is more than a third worse than another one in every pair of runs. A
+/// busy machine spoils only some pairs, while a code change affects all of them.
 public record Regressions(Results results) {
     /// The other one, as a broker of the results.
     public static final String BEFORE = "before";

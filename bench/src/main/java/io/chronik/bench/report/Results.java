@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What was measured in one go: facts of the machine and, by case and broker, the figures of every run in order.
+/// The results of one invocation: facts about the machine, and the figures of every run in order, by case and
+/// broker.
 public final class Results {
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();

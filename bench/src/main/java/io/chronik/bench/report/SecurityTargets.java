@@ -9,7 +9,7 @@ import static io.chronik.bench.report.Goal.atMost;
 
 import java.util.List;
 
-/// What the project promises of TLS, logins and rules, row by row.
+/// The performance targets for TLS, SASL and ACLs.
 final class SecurityTargets {
     private SecurityTargets() {}
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Renders the promises with what was seen of each, as Markdown. For every case the newest results that have it count.
+/// Renders the targets and their results as Markdown. Each case uses its newest results.
 public final class Table {
     static final String FSYNC_MS = "fsyncMs";
 

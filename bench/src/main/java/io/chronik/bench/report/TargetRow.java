@@ -2,8 +2,8 @@ package io.chronik.bench.report;
 
 import io.chronik.bench.cases.Cases;
 
-/// One row of the promises: how a figure of Chronik in one case relates to another figure, and what it has to reach.
-/// `pick` is which of the runs' values the goal is for.
+/// One row of the targets table: how a figure of Chronik in one case compares with another figure, and the goal
+/// that it must reach. `pick` selects the statistic of the runs that the goal applies to.
 public record TargetRow(String title, String caseName, String metric, Against against, Pick pick, Goal goal) {
     /// One value of many runs.
     public enum Pick {

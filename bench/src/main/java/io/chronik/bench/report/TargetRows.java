@@ -17,7 +17,7 @@ import io.chronik.bench.cases.Cases;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the project promises, row by row. Rows without a goal are told beside them.
+/// All performance targets. Rows without a goal are for information.
 public final class TargetRows {
     private static final Goal TOLD = new Goal.Told();
 

@@ -8,7 +8,7 @@ import static io.chronik.bench.report.Goal.atMost;
 
 import java.util.List;
 
-/// What the project promises of transactions, row by row.
+/// The performance targets for transactions.
 final class TransactionTargets {
     private static final Goal TOLD = new Goal.Told();
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/// Every advertised API in every advertised version, by raw requests: one that succeeds and one that is refused.
-/// Passing rows are written to `target/api-matrix.tsv`, from which docs/compatibility.md is made.
+/// Sends raw requests for every advertised version of every API: one that succeeds and one that fails. Passing rows
+/// are written to `target/api-matrix.tsv`, from which docs/compatibility.md is generated.
 @Tag("node")
 @Order(6) // It waits: others work meanwhile.
 class ApiMatrixTest {

@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// The life of a member of a classic group: join, sync, heartbeat, leave.
+/// The requests of a classic group's member: join, sync, heartbeat and leave.
 final class ClassicMemberProbes {
     private static final short JOIN = 9;
     private static final short SYNC = 5;

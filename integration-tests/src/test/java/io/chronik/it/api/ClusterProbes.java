@@ -35,8 +35,8 @@ import org.apache.kafka.common.message.UpdateFeaturesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What operators ask of the cluster as a whole. A single node can show only part of it; what changes a cluster is
-/// shown with three nodes, by the tests of the stage `cluster`.
+/// Cluster administration requests. A single node can show only part of their behaviour, so the stage `cluster`
+/// tests the requests that change a cluster, with three nodes.
 final class ClusterProbes {
     private static final int NOBODY = 4711;
     private static final short FIRST_UPDATE_FEATURES_WITHOUT_RESULTS = 2;

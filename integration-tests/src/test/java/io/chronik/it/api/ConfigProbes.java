@@ -21,7 +21,7 @@ import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Settings: described, changed, listed.
+/// Requests that describe, alter and list configs.
 final class ConfigProbes {
     private static final byte TOPIC = ConfigResource.Type.TOPIC.id();
     private static final byte DYNAMIC_TOPIC_CONFIG = 1;

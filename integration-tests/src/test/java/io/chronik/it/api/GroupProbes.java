@@ -39,7 +39,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.awaitility.Awaitility;
 
-/// Groups seen from outside: coordinator, committed offsets, lists, descriptions; and the KIP-848 heartbeat.
+/// Group requests that need no membership (coordinator lookup, offsets, list and describe), and the KIP-848
+/// heartbeat.
 final class GroupProbes {
     private GroupProbes() {}
 

@@ -6,8 +6,8 @@ import java.util.List;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What is asked of one API in each of its versions: a case that succeeds and one that Kafka refuses, each with the
-/// sentence that the compatibility table shows.
+/// The test cases for one API in each of its versions: one that succeeds and one that Kafka rejects. Each has the
+/// description that the compatibility table shows.
 record Probe(ApiKeys key, Case success, Case refusal) {
 
     record Case(String shows, Check check) {}

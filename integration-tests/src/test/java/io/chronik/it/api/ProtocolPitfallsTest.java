@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The twelve traps of the Kafka protocol that a clone falls into, one test each, in the order of the reference.
+/// Details of the Kafka protocol that a reimplementation easily gets wrong, and that break real clients.
 @Tag("node")
 class ProtocolPitfallsTest {
     private static final Node NODE = Nodes.shared();

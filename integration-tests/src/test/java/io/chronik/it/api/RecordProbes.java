@@ -42,7 +42,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/// Records in and out, and the questions about them.
+/// Requests that produce, fetch and delete records, or look up offsets.
 final class RecordProbes {
     private static final long EARLIEST = RawKafka.ListOffsets.EARLIEST;
     private static final long LATEST = RawKafka.ListOffsets.LATEST;

@@ -47,8 +47,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/// Users, rules, quotas and tokens, as far as a node without security has them: on it nobody logs in, and rules do not
-/// count.
+/// Requests for users, ACLs, quotas and delegation tokens, on a node without authentication or authorization.
 final class SecurityProbes {
     private static final byte SCRAM = ScramMechanism.SCRAM_SHA_256.type();
     private static final byte NAMED = 0;

@@ -17,7 +17,7 @@ import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What a client asks first: versions, the cluster, a producer id.
+/// The requests that a client sends first: API versions, cluster metadata and a producer id.
 final class SessionProbes {
     private SessionProbes() {}
 

@@ -28,7 +28,7 @@ import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopi
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Topics: made, changed, described, deleted.
+/// Requests that create, alter, describe and delete topics.
 final class TopicProbes {
     private TopicProbes() {}
 

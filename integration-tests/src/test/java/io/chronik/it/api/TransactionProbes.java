@@ -24,7 +24,7 @@ import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// A transaction from its first partition to its end, and what administrators see of it.
+/// The requests of a transaction from its first partition to its end, and those that describe transactions.
 final class TransactionProbes {
     private static final short FIRST_OF_NODES = 4;
     private static final short FIRST_RAISING = 5;

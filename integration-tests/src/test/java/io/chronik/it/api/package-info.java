@@ -1,4 +1,5 @@
-/// What is advertised is what is served: every key, every version, and the traps.
+/// Checks that a node serves every API version that it advertises, and handles the protocol's pitfalls. Start at
+/// [ApiMatrixTest].
 @NullMarked
 package io.chronik.it.api;
 

@@ -1,4 +1,5 @@
-/// The rules of the house, read from the class files.
+/// Checks the project's structure: the dependencies between classes, and the tests that the guarantees name. Start
+/// at [ArchitectureTest].
 @NullMarked
 package io.chronik.it.arch;
 

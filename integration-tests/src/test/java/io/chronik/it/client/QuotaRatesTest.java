@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// Clients with quotas get as many bytes a second as these say.
+/// Clients with a byte-rate quota get that throughput.
 @Tag("node")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class QuotaRatesTest {

@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// What goes away by time, by size and by key. Segments are as small as Kafka allows: 1 MiB.
+/// Retention by time and size, and compaction. Segments have Kafka's minimum size of 1 MiB.
 @Tag("node")
 class RetentionTest {
     private static final Node NODE = Nodes.shared();

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// A node that has much to catch up does not take the time of the partitions that are in use.
+/// A node with a large backlog to replicate does not slow down the partitions that are in use.
 @Isolated
 class CatchUpTest extends ClusterTestBase {
     private static final int MEGABYTES = 300;

@@ -26,7 +26,7 @@ import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.VoterNotFoundException;
 import org.junit.jupiter.api.Test;
 
-/// What the official admin client asks of a cluster: 43, 45, 46, 55, 57, 60, 64, 80 and 81.
+/// The official Admin client's cluster requests: API keys 43, 45, 46, 55, 57, 60, 64, 80 and 81.
 class ClusterAdminTest extends ClusterTestBase {
     @Override
     protected boolean isShared() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How clusters come to be and grow.
+/// Bootstrapping a cluster, and adding nodes to it.
 @Tag("cluster")
 @Order(3) // One of the longest.
 class ClusterBootstrapTest {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One metadata log on three nodes: every node takes changes, and every node shows the same.
+/// Each of three nodes accepts metadata changes, and all show the same metadata.
 @Tag("cluster")
 @Order(4) // One of the longest.
 class ClusterMetadataTest {

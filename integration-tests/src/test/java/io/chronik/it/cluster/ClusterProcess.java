@@ -42,8 +42,8 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster of real nodes, each a process with a directory and an address of its own. Ids begin at 1; the first ones
-/// form the cluster together, later ones join.
+/// A cluster of real nodes, each a process with its own directory and address. Ids start at 1. The initial nodes
+/// bootstrap the cluster together, and later ones join.
 ///
 /// Not thread-safe, except for the observing methods.
 public final class ClusterProcess implements Node, AutoCloseable {

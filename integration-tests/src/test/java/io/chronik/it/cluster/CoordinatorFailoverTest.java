@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The node that keeps a group's offsets is killed again and again while they are committed.
+/// Repeatedly kills a group's coordinator while offsets are being committed.
 class CoordinatorFailoverTest extends ClusterTestBase {
     private static final int KILLS = Boolean.getBoolean("it.nightly") ? 20 : 5;
     private static final String GROUP = "g";

@@ -17,8 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// How long an ordinary producer waits when a node goes away. The limits are three times what the project promises,
-/// where nothing else is said: this guards against breakage on a busy machine; the figures are the benchmark's.
+/// Measures how long a producer with default settings waits when a node fails. Unless stated otherwise, the limits
+/// are three times the project's targets, so that the test catches breakage even on a busy machine. The benchmark
+/// provides the real figures.
 @Isolated
 class FailoverTest extends ClusterTestBase {
     /// What the project promises, without a margin: the session time-out and a second.

@@ -22,7 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/// A consumer that says where it is reads from the replica beside it (KIP-392).
+/// A consumer with `client.rack` reads from the replica in its rack (KIP-392).
 class FollowerReadTest extends ClusterTestBase {
     @Override
     protected boolean isShared() {

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.junit.jupiter.api.Test;
 
-/// Who is in sync, and what acks=all means then.
+/// How the ISR shrinks and expands, and how that affects acks=all.
 class InSyncReplicasTest extends ClusterTestBase {
     @Override
     protected boolean isShared() {

@@ -7,7 +7,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What each node says about its image of the cluster: how far it is applied, and a digest of all of it.
+/// Reads from each node how much metadata it has applied, and the digest of its image.
 public final class MetadataDigests {
     private MetadataDigests() {}
 

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/// A partition is a directory of its own: what happens to one does not touch the others.
+/// Each partition has its own directory, and damage to one does not affect the others.
 @Order(4) // One of the longest.
 class PartitionDirectoryTest extends ClusterTestBase {
     /// Each node leads four of them.

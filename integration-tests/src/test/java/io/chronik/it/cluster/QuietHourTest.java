@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/// Under full load and without a fault nothing happens: no election, no node is fenced, nobody leaves the ISR. This is
-/// what the timeouts are set by.
+/// Under full load and without faults, there is no election, no fenced node and no ISR shrink. The default timeouts
+/// are chosen so that this holds.
 @Isolated
 class QuietHourTest extends ClusterTestBase {
     private static final int PARTITIONS = 6;

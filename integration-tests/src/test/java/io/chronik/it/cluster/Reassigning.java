@@ -13,7 +13,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 
-/// Moves partitions by the admin API.
+/// Reassigns partitions through the Admin API.
 final class Reassigning {
     private Reassigning() {}
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// A cluster takes back nodes whose disks are empty, old, or somebody else's.
+/// Nodes that restart with an empty disk, an outdated one, or that of another node.
 class ReplacedDiskTest extends ClusterTestBase {
     @Override
     protected boolean isShared() {

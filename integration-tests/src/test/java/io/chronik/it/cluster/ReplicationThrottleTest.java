@@ -17,7 +17,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A replica that is filled is held to the operator's rate, and one that is in sync is not.
+/// A replication throttle limits a replica that is catching up, but not one in the ISR.
 class ReplicationThrottleTest extends ClusterTestBase {
     private static final int MEGABYTES = 8;
     private static final int RATE = 1_000_000;

@@ -12,8 +12,8 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/// The last replica in sync is gone for good. Nothing is given up by itself; when the operator says so, what is lost is
-/// what the others never had, and no more.
+/// The last ISR member is permanently lost. No data is given up automatically. After the operator requests an
+/// unclean election, only the records that the other replicas never had are lost.
 class UncleanElectionTest extends ClusterTestBase {
     @Test
     void lossIsBoundedAndReported() {

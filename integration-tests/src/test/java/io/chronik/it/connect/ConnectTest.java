@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A distributed Kafka Connect with exactly-once sources carries a growing file into a topic, while its two workers and
-/// the nodes are killed in turn.
+/// Distributed Kafka Connect with exactly-once sources copies a growing file into a topic, while its two workers
+/// and the nodes are killed in turn.
 @Tag("ecosystem")
 class ConnectTest {
     private static final int NODES = 3;

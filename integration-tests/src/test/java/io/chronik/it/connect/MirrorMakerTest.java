@@ -25,8 +25,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// MirrorMaker 2 copies a topic with transactions from one cluster to another, exactly once although it and a node are
-/// killed, and a group goes on there.
+/// MirrorMaker 2 copies a topic with transactions to another cluster exactly once, although it and a node are
+/// killed. A consumer group then continues on the target cluster.
 @Tag("ecosystem")
 class MirrorMakerTest {
     private static final int TRANSACTIONS = 300;

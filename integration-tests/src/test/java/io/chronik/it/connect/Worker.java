@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// Processes of Kafka Connect.
+/// Runs Kafka Connect worker processes.
 final class Worker {
     private Worker() {}
 

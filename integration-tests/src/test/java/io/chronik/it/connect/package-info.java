@@ -1,4 +1,4 @@
-/// Kafka Connect and MirrorMaker 2, as they are on Maven Central.
+/// Runs unmodified Kafka Connect and MirrorMaker 2 from Maven Central against a cluster.
 @NullMarked
 package io.chronik.it.connect;
 

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A node's routes under `/v1`. `headers` are names and values in turn.
+/// A client for a node's routes under `/v1`. `headers` alternates names and values.
 record Http(String address, List<String> headers) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)

@@ -16,9 +16,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
-/// Watches how long the last stable offset of a partition stands still although there are records behind it, and fails
-/// when that is longer than a transaction may take. Time in which nobody answers for the partitions does not count: no
-/// transaction is to blame for that.
+/// Fails if a partition's last stable offset stalls, with records after it, for longer than a transaction may take.
+/// Time in which the partitions are unavailable is excluded, because no transaction causes that.
 final class BlockedPartitions extends Load {
     private static final long PAUSE_NS = 50_000_000;
     private static final int PATIENCE_MS = 1_000;

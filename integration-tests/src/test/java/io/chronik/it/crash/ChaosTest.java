@@ -34,14 +34,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Three nodes in network namespaces, clients at work, and a seeded nemesis that kills, stops and cuts off nodes. After
-/// each fault the cluster serves again and everything acknowledged is at its offset; in the end the whole history, the
-/// disks of all replicas, the votes and the metadata are checked.
+/// Runs three nodes in network namespaces under client load, while a seeded nemesis kills, pauses and partitions
+/// them. After each fault, the cluster must serve again and have every acknowledged record at its offset. At the
+/// end, the test checks the whole history, all replicas on disk, the votes and the metadata.
 ///
-/// Every other seed has the cluster secured: TLS on all connections, and ACLs enforced.
+/// Every other seed secures the cluster, with TLS on all connections and ACLs enforced.
 ///
-/// `-Dit.chaos.scale=N` (1; 10 nightly) multiplies the number of faults, `-Dit.seed=N` chooses them. A failure names
-/// the seed and keeps the directory.
+/// `-Dit.chaos.scale=N` (default 1, nightly 10) multiplies the number of faults, and `-Dit.seed=N` selects them. A
+/// failure prints the seed and keeps the directory.
 @Tag("chaos")
 @Order(1) // One of the longest.
 class ChaosTest {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Who led and who voted for whom (C17), and that nothing stood still without a reason (C20).
+/// Checks that leaders and votes were consistent (C17), and that the cluster never stalled without a fault (C20).
 final class ClusterChecker {
     /// How long after a fault a partition may still be unavailable.
     private final long healNs;

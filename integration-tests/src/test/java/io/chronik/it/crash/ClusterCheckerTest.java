@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// As with HistoryCheckerTest: each check is seen to fail on a history that breaks its rule alone.
+/// Shows that each check fails on a history that violates only that check, as HistoryCheckerTest does.
 class ClusterCheckerTest {
     private static final long SECOND = 1_000_000_000;
     private static final long HEAL = 5 * SECOND;

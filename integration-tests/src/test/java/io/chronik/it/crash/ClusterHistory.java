@@ -2,7 +2,7 @@ package io.chronik.it.crash;
 
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// What was seen of the cluster itself during a run. Any thread may add; it is read when they are done.
+/// Observations of the cluster itself during a run. Any thread may add to it. It is read after they have finished.
 final class ClusterHistory {
     /// A node said that `leader` leads the partition in `epoch`; -1 for nobody.
     record LeaderSample(int node, int partition, int leader, int epoch) {}

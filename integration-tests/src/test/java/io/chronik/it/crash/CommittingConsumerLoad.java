@@ -20,8 +20,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/// The official Java consumer as a member of a group: reads, and commits after every poll. Each assignment starts a
-/// new reading.
+/// The official Java consumer in a group, which commits after every poll. Each assignment starts a new reading in
+/// the history.
 final class CommittingConsumerLoad extends Load implements ConsumerRebalanceListener {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(5);

@@ -17,11 +17,11 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 
-/// Kills nodes that coordinate transactions, each at a moment when one of these is in the state that is wanted.
+/// Kills a transaction coordinator at a moment when one of its transactions is in a chosen state.
 ///
-/// Some states last less than a millisecond. So all nodes are made to stand still, and their files tell in which state
-/// each transaction is; unless that is the wanted one, they go on. Only what all replicas have counts: whoever
-/// coordinates next finds that.
+/// Some states last less than a millisecond. So all nodes are paused, and their files show the state of each
+/// transaction. If none is in the chosen state, the nodes resume. Only records that all replicas have are
+/// considered, because the next coordinator is certain to find those.
 final class CoordinatorKills {
     private static final long LIMIT_NS = 60_000_000_000L;
 

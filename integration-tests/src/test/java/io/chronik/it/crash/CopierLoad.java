@@ -9,8 +9,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// A program that copies records exactly once. It goes on after an error as Kafka's documentation says, or starts anew;
-/// at times it does that without a reason.
+/// An application that copies records exactly once. After an error it continues or restarts, as Kafka's
+/// documentation prescribes. Sometimes it restarts without a reason.
 final class CopierLoad extends Load {
     private static final int RESTARTED = 50;
 

@@ -26,11 +26,12 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Kill -9 at random moments under load. After each restart everything acknowledged is at its offset, committed
-/// offsets have not gone back, and the node takes new records; in the end the whole history is checked, twice over a
-/// last kill.
+/// Kills a node with SIGKILL at random moments under load. After each restart, every acknowledged record must be at
+/// its offset, committed offsets must not have moved back, and the node must accept new records. At the end, the
+/// whole history is checked before and after one last kill.
 ///
-/// `-Dit.crash.cycles=N` (200) and `-Dit.seed=N` choose; a failure names both and keeps the node's directory.
+/// `-Dit.crash.cycles=N` (default 200) sets the number of kills, and `-Dit.seed=N` the seed. A failure prints both
+/// and keeps the node's directory.
 @Tag("crash")
 @Order(2) // One of the longest.
 class CrashTest {

@@ -29,15 +29,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Programs copy numbers from topic to topic in transactions and abort some, while coordinators are killed in each
-/// state of a transaction, and leaders are killed, stopped and cut off. What is committed is the input at any time
-/// and in the end: nothing lost, torn, doubled, or seen although aborted. No partition waits longer for the end of a
-/// transaction than its time-out.
+/// Applications copy numbers from one topic to another in transactions, and abort some of them. Meanwhile,
+/// coordinators are killed in each transaction state, and leaders are killed, paused and partitioned. The committed
+/// output must always match the input: nothing is lost, partly committed, duplicated, or visible after an abort. No
+/// partition waits for a transaction for longer than its timeout.
 ///
-/// Nightly 1,000,000 records are copied at least (`-Dit.records=N`), 20 coordinators are killed in each state
-/// (`-Dit.hits=N`), and 20 nodes are killed, stopped and cut off each (`-Dit.faults=N`). The short run kills two
-/// coordinators in whatever state that is. `-Dit.nodes=N` is for one size of cluster, `-Dit.seed=N` chooses. A failure
-/// names the seed and keeps the directory.
+/// The nightly run copies at least 1,000,000 records (`-Dit.records=N`), kills 20 coordinators in each state
+/// (`-Dit.hits=N`), and kills, pauses and partitions 20 nodes each (`-Dit.faults=N`). The short run kills two
+/// coordinators in any state. `-Dit.nodes=N` selects one cluster size, and `-Dit.seed=N` the seed. A failure prints
+/// the seed and keeps the directory.
 @Tag("chaos")
 @Order(1) // One of the longest.
 class ExactlyOnceTest {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// All partitions from start to end as a last reader found them, when nobody wrote any more.
+/// The full contents of all partitions, read after all writes have stopped.
 final class FinalLog {
     private final Map<Integer, List<Seen>> records = new HashMap<>();
     private final Map<Integer, Map<Long, Integer>> indexByOffset = new HashMap<>();

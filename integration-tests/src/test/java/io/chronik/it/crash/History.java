@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that the clients of one run asked and were told. Any thread may add; it is read when they are done.
-/// Times are `System.nanoTime()`, one clock for all clients of the run.
+/// Every request that the clients of one run sent, and its outcome. Any thread may add to it. It is read after they
+/// have finished. Times are `System.nanoTime()`, so all clients share one clock.
 final class History {
     /// How a session's sends may turn up in the log.
     enum Kind {

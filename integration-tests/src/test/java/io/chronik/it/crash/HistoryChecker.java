@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Compares what clients were told with the log as it was found in the end. Topics have no retention and no
-/// transactions; one clock. The numbers are those of the project's reliability reference.
+/// Compares what clients were told with the final log. It assumes topics without retention or transactions, and one
+/// clock for all clients. Each check has a number, which a failure prints.
 final class HistoryChecker {
     /// One violation of a promise; `check` is C1 to C18.
     record Anomaly(String check, String what) {}

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// A checker is trusted after each of its checks has been seen to fail.
+/// Shows that each check of the history checker can fail.
 class HistoryCheckerTest {
     private static final String GROUP = "g";
 

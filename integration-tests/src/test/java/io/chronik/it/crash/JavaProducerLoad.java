@@ -9,8 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// The official Java producer, idempotent or plain, that retries over every restart. A final error of it is an
-/// outcome of unknown fate: there may have been several attempts.
+/// The official Java producer, idempotent or not, which retries through every restart. If a send finally fails, its
+/// outcome is unknown, because there may have been several attempts.
 final class JavaProducerLoad extends Load {
     private static final int OUTSTANDING = 40;
     private static final int MAX_FILLER_BYTES = 3_000;

@@ -11,7 +11,7 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// Asks one node again and again who leads the partitions of a topic.
+/// Repeatedly asks one node for the leaders of a topic's partitions.
 final class LeaderSampler extends Load {
     private static final int METADATA = 12;
     private static final long PAUSE_NS = 50_000_000;

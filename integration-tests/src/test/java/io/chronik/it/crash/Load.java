@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// A client at work in a thread of its own, through all crashes of the node, until it is told to stop.
+/// A client that runs on its own thread, through all crashes of the node, until it is told to stop.
 abstract class Load implements AutoCloseable {
     private static final long BACKOFF_NS = 5_000_000;
 

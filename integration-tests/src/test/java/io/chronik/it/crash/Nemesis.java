@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
-/// Makes faults, one after the other, in an order that the seed decides. Each method returns when its fault is over:
-/// the node runs again, the network is whole.
+/// Injects faults one at a time, in an order that the seed decides. Each method returns when its fault is over,
+/// with the node running again and the network healed.
 final class Nemesis {
     /// What can go wrong.
     enum Kind {

@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What a client knows about an operation when it is over.
+/// What a client knows about an operation after it has finished.
 sealed interface Outcome {
     /// Acknowledged; `offset` is what the answer said.
     record Ok(long offset) implements Outcome {}

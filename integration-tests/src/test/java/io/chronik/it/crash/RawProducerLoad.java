@@ -12,8 +12,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/// A client without retries that writes one record at a time, with acks=1 and acks=all by turns, and so knows exactly
-/// what became of each.
+/// A client without retries that writes one record at a time, alternating acks=1 and acks=all. It therefore knows
+/// exactly what happened to each attempt.
 final class RawProducerLoad extends Load {
     private static final int MAX_FILLER_BYTES = 500;
 

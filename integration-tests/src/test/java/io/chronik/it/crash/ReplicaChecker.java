@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Compares what the disks of all replicas hold in the end. Topics have no retention and are not compacted.
+/// Compares the files of all replicas at the end of a run. It assumes topics without retention or compaction.
 final class ReplicaChecker {
     private final List<Anomaly> found = new ArrayList<>();
 

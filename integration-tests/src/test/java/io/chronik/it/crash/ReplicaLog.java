@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 
-/// The batches of one replica as they are on the disk of a node that does not run, or stands still.
+/// The batches of one replica, read from the disk of a node that is stopped or paused.
 record ReplicaLog(int node, int partition, List<Batch> batches) {
     /// What must be the same on all replicas. `crc` is of the batch's content, which has no leader epoch.
     record Batch(

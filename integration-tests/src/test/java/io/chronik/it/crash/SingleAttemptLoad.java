@@ -12,9 +12,9 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.protocol.Errors;
 
-/// The official Java producer without retries and with one record in flight, so that the fate of each record is known
-/// as well as it can be; it still finds the leader wherever that goes. acks=all only: a record that one node alone has
-/// acknowledged may be lost with it.
+/// The official Java producer without retries and with one record in flight, so that each record's outcome is as
+/// certain as possible. It still follows leader changes. It uses only acks=all, because a record that only the
+/// leader has acknowledged may be lost with it.
 final class SingleAttemptLoad extends Load {
     private static final int MAX_FILLER_BYTES = 500;
 

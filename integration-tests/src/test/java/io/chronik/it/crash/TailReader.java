@@ -19,8 +19,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
-/// Reads on where it stopped after each restart, so that checking all restarts costs one pass over the log; in the
-/// end its reading is checked against the whole log for changes below.
+/// After each restart, continues reading where it stopped, so that checking all restarts takes one pass over the
+/// log. At the end, what it read is compared with the whole log, to detect changes to earlier records.
 final class TailReader implements AutoCloseable {
     private static final long LIMIT_SECONDS = 60;
 

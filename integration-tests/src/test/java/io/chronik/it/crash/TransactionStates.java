@@ -24,8 +24,8 @@ import org.apache.kafka.coordinator.transaction.generated.TransactionLogKey;
 import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
 import org.jspecify.annotations.Nullable;
 
-/// What a replica of a partition of `__transaction_state` has in its files, whether or not its node has told anybody.
-/// Reads on where it stopped, unless the files have changed there.
+/// Reads transaction states from the files of a `__transaction_state` replica, whether or not its node has reported
+/// them. It continues where it stopped, unless the files have changed at that point.
 final class TransactionStates {
     /// In the order of the numbers that the log has for them.
     static final List<TransactionState> ALL =

@@ -1,4 +1,4 @@
-/// Kill -9 under load, and the checker that judges the history.
+/// Crash and chaos tests under load, and the checkers that verify their histories. Start at [CrashTest].
 @NullMarked
 package io.chronik.it.crash;
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A disk that is full, fails or is slow: nothing is acknowledged that is not stored, the log says what happened, and
-/// what had been acknowledged is there afterwards.
+/// With a full, failing or slow disk, the node acknowledges nothing that it has not stored, logs what happened, and
+/// keeps what it had acknowledged.
 @Tag("fault")
 class DiskFaultsTest {
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(30);

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/// Faults between the node and the kernel, by a library that is compiled for the test and loaded before libc. Only
-/// segment files are concerned, so that a fault hits the partitions and not the metadata.
+/// Injects faults between the node and the kernel, with a library that the test compiles and preloads before libc.
+/// It affects only segment files, so that a fault hits the partitions and not the metadata.
 final class FaultyDisk {
     private final Path library;
     private final Path control;

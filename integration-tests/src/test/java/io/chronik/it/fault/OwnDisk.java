@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// A file system that is a test's own: in memory, or in the file `image`. Mounting needs root.
+/// A private file system for one test, in memory or in the file `image`. Mounting it needs root.
 record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseable {
     /// `FS_IOC_SHUTDOWN` without a flush, and only on the loop device of the image.
     private static final String POWER_CUT = """

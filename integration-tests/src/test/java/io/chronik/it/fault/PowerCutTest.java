@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Logs so busy that they are written past the page cache, on real file systems that lose their power, and under
-/// kill -9. `-Dit.cuts=N` (3) and `-Dit.seed=N` choose.
+/// Logs that are busy enough for direct I/O survive kill -9, and simulated power loss on real file systems.
+/// `-Dit.cuts=N` (default 3) sets the number of power losses, and `-Dit.seed=N` the seed.
 @Tag("fault")
 class PowerCutTest {
     private static final int CUTS = Integer.getInteger("it.cuts", 3);

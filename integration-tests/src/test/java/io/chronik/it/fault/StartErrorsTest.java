@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node that cannot start says why in one line, ends with 1, and has changed nothing on disk.
+/// A node that cannot start prints the reason in one line, exits with 1, and changes nothing on disk.
 @Tag("fault")
 class StartErrorsTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -1,4 +1,4 @@
-/// A disk that fills up, fails or is slow; a node that cannot start.
+/// Tests with a disk that fills up, fails or is slow, and with a node that cannot start.
 @NullMarked
 package io.chronik.it.fault;
 

@@ -18,8 +18,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 
-/// What programs with transactions are to do: each record of a topic is to be in another one once, in capital letters.
-/// Some records of the first topic are of aborted transactions, and the programs abort some of theirs.
+/// The task for transactional clients: copy each record of a topic to another topic exactly once, in upper case.
+/// Some input records belong to aborted transactions, and the clients abort some of their own.
 final class CapitalsTask {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int PARTITIONS = 3;

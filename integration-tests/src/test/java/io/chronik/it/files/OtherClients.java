@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Clients of other languages, in `clients/`, each installed by its own script when first asked for.
+/// Runs the clients for other languages in `clients/`. Each is installed by its script on first use.
 public final class OtherClients {
     public static final Path SCRIPTS = Path.of("clients").toAbsolutePath();
     public static final Path CACHE = Path.of(System.getenv()

@@ -24,9 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 
-/// At least 50 MB of the JDK's own files through every client, read back by each of the others, hashes compared; one
-/// restart of the node between writing and reading. A client whose registry cannot be reached is skipped, except
-/// with CI=true.
+/// Every client produces at least 50 MB of the JDK's files, and each of the others reads them back after a restart
+/// of the node. The hashes must match. A client whose package registry is unreachable is skipped, unless CI=true.
 @Tag("files")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RealFilesTest {

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// librdkafka takes OUT_OF_ORDER_SEQUENCE_NUMBER for its next batch for the end of an idempotent producer.
+/// librdkafka treats OUT_OF_ORDER_SEQUENCE_NUMBER for its next batch as fatal for an idempotent producer, so a
+/// recreated topic must not cause that error.
 @Tag("files")
 class RecreatedTopicTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -42,8 +42,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Bytes that no client should send. Another client works all the time and must not notice; memory, threads and files
-/// must not grow; the node must live.
+/// Sends malformed frames while another client keeps working. That client must not notice, the node must stay up,
+/// and its memory, threads and open files must not grow.
 @Tag("node")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BadFramesTest {

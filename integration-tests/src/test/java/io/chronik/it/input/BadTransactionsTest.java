@@ -25,8 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Requests of transactions that are forged, come twice or at the wrong time. Each is refused with Kafka's code
-/// (the test runs against a Kafka, too, see [Nodes]), and the log's end does not move.
+/// Transactional requests that are forged, repeated or out of order. Each is rejected with Kafka's error code, and
+/// the log's end offset does not move. The test can also run against Kafka; see [Nodes].
 @Tag("node")
 class BadTransactionsTest {
     private static final boolean CLASSIC = true;

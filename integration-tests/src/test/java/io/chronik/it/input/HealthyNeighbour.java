@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/// An honest client that writes and reads all the time while others misbehave. It never retries by itself, so that
-/// whatever disturbs it is seen; [#close] checks that nothing did.
+/// A well-behaved client that produces and consumes continuously while others misbehave. It never retries, so any
+/// disturbance shows as an error. [#close] checks that there was none.
 public final class HealthyNeighbour implements AutoCloseable {
     private final AtomicBoolean running = new AtomicBoolean(true);
     private final AtomicLong roundTrips = new AtomicLong();

@@ -1,4 +1,4 @@
-/// Bad input on a live node: frames and record batches.
+/// Sends invalid frames, record batches and transactional requests to a running node.
 @NullMarked
 package io.chronik.it.input;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// A program of somebody else, run to its end.
+/// Runs an external program to completion.
 public final class Command {
     /// Standard output, standard error, and how it ended.
     public record Result(int exitCode, String out, String err) {

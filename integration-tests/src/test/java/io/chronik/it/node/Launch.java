@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// How a node is started: the command line, and the line that says it serves.
+/// The command line that starts a node, and the line that the node prints when it is ready.
 ///
-/// System properties choose: `it.kafka` names a script `SCRIPT PORT DIR [key=value…]` that runs a real Kafka in the
-/// foreground; `it.chronik` names a `bin/chronik`; without either, `java` runs `it.classpath`, or the class path of
-/// this JVM. `it.archive` is the archive of that class path's classes: a start takes a third as long with it.
-/// `it.sentinel.archive` is the same for the sentinel, and `it.commands.archive` for all other commands.
+/// System properties select the broker. `it.kafka` names a script, `SCRIPT PORT DIR [key=value…]`, that runs Apache
+/// Kafka in the foreground. `it.chronik` names a `bin/chronik`. Without either, `java` runs `it.classpath`, or this
+/// JVM's class path.
+///
+/// `it.archive` is the AOT cache for that class path, which reduces the start time to a third.
+/// `it.sentinel.archive` is the cache for the sentinel, and `it.commands.archive` for all other commands.
 record Launch(List<String> command, String readyText, boolean isChronik) {
 
     /// Small, quick to start, and dead at once when memory runs out.

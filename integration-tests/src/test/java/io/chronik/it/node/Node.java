@@ -2,7 +2,7 @@ package io.chronik.it.node;
 
 import java.util.Map;
 
-/// A broker to talk to: ours, a real Kafka that checks the tests themselves, or one that somebody else started.
+/// A broker under test: a Chronik node, an Apache Kafka that validates the tests themselves, or an external broker.
 public interface Node {
     String HOST = "127.0.0.1";
 

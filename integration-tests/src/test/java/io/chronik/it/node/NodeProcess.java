@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// One node as a process of its own, on free ports and a directory of its own; can be ended in every way and started
-/// again on the same data and ports. Everything that it printed, over all its lives, is in [#logFile].
+/// One node in its own process, with free ports and its own directory. It can be stopped or killed, and restarted
+/// with the same data and ports. [#logFile] has its output from all starts.
 ///
 /// Not thread-safe, except for the observing methods.
 public final class NodeProcess implements Node, AutoCloseable {

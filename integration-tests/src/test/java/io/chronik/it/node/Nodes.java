@@ -2,9 +2,9 @@ package io.chronik.it.node;
 
 import java.nio.file.Path;
 
-/// The node that most test classes of one JVM share: started at first use, ended with the JVM.
+/// The node that most test classes in a JVM share. It starts on first use, and stops with the JVM.
 ///
-/// `-Dit.bootstrap=HOST:PORT` takes a broker that already runs instead (add `-Dit.product=kafka` when it is a Kafka).
+/// `-Dit.bootstrap=HOST:PORT` uses a running broker instead. Add `-Dit.product=kafka` if that is Apache Kafka.
 public final class Nodes {
     private Nodes() {}
 

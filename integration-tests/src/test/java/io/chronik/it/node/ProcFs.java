@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// What the kernel says about a process.
+/// Reads a process's statistics from `/proc`.
 public final class ProcFs {
     /// USER_HZ, which Linux fixes at 100 for /proc on all common machines.
     private static final double TICKS_PER_SECOND = 100;

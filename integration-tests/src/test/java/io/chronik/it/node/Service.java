@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A program that is no node and runs until it is ended; it can be started again. What it prints, over all its lives,
-/// is in one file.
+/// A long-running program other than a node, which can be killed and restarted. One file has its output from all
+/// starts.
 public final class Service implements AutoCloseable {
     private final List<String> command;
     private final Path log;

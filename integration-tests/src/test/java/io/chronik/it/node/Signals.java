@@ -6,7 +6,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 
-/// kill(2), which takes a thousandth of the time of the program with that name.
+/// Calls kill(2) directly, which is a thousand times faster than running the `kill` program.
 final class Signals {
     /// With their numbers on all common machines.
     enum Signal {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 
-/// Directories that vanish with the test.
+/// Temporary directories that are deleted after the test.
 public final class TempDirs {
     private TempDirs() {}
 

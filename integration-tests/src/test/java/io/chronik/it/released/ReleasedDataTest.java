@@ -35,9 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each data directory that a released version has written opens whole: every record, setting, committed offset, user
-/// and ACL is there, and it goes on. `released/RELEASE/NAME.tar.zst` has the directories, `NAME.txt` what clients read
-/// from them then; `-Dit.released.rewrite=DIRECTORY` writes these texts anew, for a new sample.
+/// Every data directory that a release has written opens with all its records, configs, committed offsets, users
+/// and ACLs, and accepts new writes. `released/RELEASE/NAME.tar.zst` has the directories, and `NAME.txt` what
+/// clients read from them at the time. For a new sample, `-Dit.released.rewrite=DIRECTORY` writes that text.
 @Tag("node")
 class ReleasedDataTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released");

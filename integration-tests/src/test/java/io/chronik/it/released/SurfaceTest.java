@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// What a released version offered is there: `released/RELEASE/surface.txt` lists its commands, options, metrics, HTTP
-/// routes, the fields of their JSON, and topic settings, one a line. Routes name a topic `t` and a group `g`.
+/// Everything that a release offered still exists. `released/RELEASE/surface.txt` lists its commands, options,
+/// metrics, HTTP routes, JSON fields and topic settings, one per line. The routes use a topic `t` and a group `g`.
 @Tag("node")
 class SurfaceTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released");

@@ -1,5 +1,5 @@
-/// What released versions promised and this one must keep: their data directories open whole, and what they offered is
-/// still there. Start with [ReleasedDataTest].
+/// Backward compatibility: the data directories of earlier releases still open, and their commands, metrics and
+/// routes still exist. Start at [ReleasedDataTest].
 @NullMarked
 package io.chronik.it.released;
 

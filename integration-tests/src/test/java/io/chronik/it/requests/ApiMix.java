@@ -5,7 +5,7 @@ import java.util.List;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// Which API and version comes next: every one that is advertised, those often that clients send often.
+/// Picks the next API and version. It covers all advertised ones, and favours those that clients send often.
 final class ApiMix {
     private record Choice(ApiKeys key, short first, short last, int weight) {}
 

@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// What all clients of one cluster have learnt of it. Topics and groups are numbered, so that the same seed names the
-/// same ones in two clusters, whatever their ids are. Thread-safe; what it says may be out of date.
+/// What the generator's clients have learned about one cluster. Topics and groups are numbered, so that a seed
+/// refers to the same ones in two clusters, whatever their ids are. Thread-safe, but its contents may be out of
+/// date.
 final class Cluster {
     static final int TOPICS = 24;
     static final int GROUPS = 16;

@@ -9,11 +9,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// Sends each request to a Chronik and to a real Kafka, one at a time, and keeps where their error codes differ.
-/// Where the codes are equal, all other fields are compared too.
+/// Sends each request to both Chronik and Apache Kafka, one at a time, and records where their error codes differ.
+/// If the codes are equal, it compares all other fields too.
 ///
-/// It goes in episodes with topics and groups of their own. A difference may leave the two in different states, so it
-/// ends its episode: what would follow from it is not listed.
+/// It runs in episodes, each with new topics and groups. A difference may leave the two brokers in different
+/// states, so it ends the episode, and follow-on differences are not reported.
 final class Comparison {
     private static final int EPISODE = 150;
 

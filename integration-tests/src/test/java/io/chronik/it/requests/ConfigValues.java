@@ -5,7 +5,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
-/// Settings with values that fit and some that do not. Those of a node are only such as leave other clients in peace.
+/// Config names with valid and invalid values. Broker configs are limited to those that do not disturb other
+/// clients.
 final class ConfigValues {
     private record Setting(String name, List<String> values) {
         Setting(String name, String... values) {

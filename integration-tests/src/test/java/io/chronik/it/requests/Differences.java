@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// Where two nodes answered the same request with other error codes and nothing explains it, one entry for each kind.
+/// Collects unexplained differences between the error codes that two brokers returned, one entry for each kind.
 final class Differences {
     private record Kind(ApiKeys key, List<String> chronik, List<String> kafka) {
         @Override

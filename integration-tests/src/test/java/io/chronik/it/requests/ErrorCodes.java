@@ -8,8 +8,9 @@ import org.apache.kafka.common.protocol.types.BoundField;
 import org.apache.kafka.common.protocol.types.Struct;
 import org.apache.kafka.common.requests.ResponseHeader;
 
-/// Every error code in an answer with the path of its field, such as `topics.partitions.error_code=NONE`, sorted and
-/// each once: two nodes need not answer in the same order, nor to what was asked twice.
+/// The distinct error codes in a response, sorted, each with the path of its field, such as
+/// `topics.partitions.error_code=NONE`. This ignores differences in order, and in how brokers respond to
+/// duplicates.
 final class ErrorCodes {
     private final List<String> found = new ArrayList<>();
 

@@ -5,9 +5,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.types.Type;
 import org.jspecify.annotations.Nullable;
 
-/// A value for each field of one request: most fit the cluster and each other, odd ones are in [OddValues].
+/// Chooses a value for each field of one request. Most values are consistent with the cluster and with each other;
+/// the unusual ones come from [OddValues].
 ///
-/// Nothing here waits long, makes more than a few partitions, or names an address other than the node's own.
+/// No value causes a long wait, creates more than a few partitions, or names an address other than the node's own.
 final class FieldValues {
     /// Longer arrays have something twice.
     static final int MOST = 3;

@@ -12,7 +12,7 @@ import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
 
-/// A node of its own under generated requests, with a healthy client beside them.
+/// A dedicated node that receives generated requests, while a well-behaved client runs beside them.
 final class FuzzedNode implements AutoCloseable {
     private final Path directory = TempDirs.create("chronik-requests");
 

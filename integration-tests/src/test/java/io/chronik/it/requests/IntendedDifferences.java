@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// The differences from Kafka that are meant, from `differences.tsv`.
+/// The intended differences from Kafka, from `differences.tsv`.
 record IntendedDifferences(List<Row> rows) {
     private static final String ANY = "*";
 

@@ -14,7 +14,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// What answers teach: ids, members, epochs and offsets that later requests name.
+/// Extracts ids, members, epochs and offsets from responses, for use in later requests.
 record LearnedIds(Cluster cluster, Conversation conversation) {
 
     void learn(ApiMessage answer) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// The errors that a node has logged, each kind once with how often: ids, numbers and names left out.
+/// Counts the errors that a node has logged by kind, ignoring ids, numbers and names.
 final class LoggedErrors {
     private static final Pattern PARTICULARS = Pattern.compile("[\\w-]{22}(-\\d+)?|-?\\d+|/\\S+");
 

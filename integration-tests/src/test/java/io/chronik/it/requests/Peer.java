@@ -19,7 +19,7 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 
-/// One of two nodes that are asked the same, one request at a time.
+/// One of the two brokers that get the same requests, one at a time.
 final class Peer implements AutoCloseable {
     private static final int ANSWER_TIMEOUT_MS = 8_000;
     private static final int METADATA_WITH_IDS = 12;

@@ -16,8 +16,8 @@ import java.util.List;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/// One connection with one client's memory. Sends several requests before it reads their answers, which must all come,
-/// in order, and be readable. Blocking; one thread.
+/// One connection, with one client's state. It sends several requests before it reads their responses, which must
+/// all arrive, in order, and be parseable. Blocking; used by one thread.
 final class Pipeline implements AutoCloseable {
     private static final int ANSWER_TIMEOUT_MS = 30_000;
 

@@ -14,7 +14,7 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/// What a node's process holds after a garbage collection.
+/// The resources that a node's process holds after a garbage collection.
 record ProcessUsage(long heapBytes, long directBytes, long residentBytes, int threads, int openFiles) {
     private static final long MIB = 1 << 20;
 

@@ -8,11 +8,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.requests.ResponseHeader;
 
-/// One request: `seed` makes the same one again, with the ids that the cluster has then.
+/// One generated request. `seed` reproduces it, with the ids that the cluster has at that time.
 ///
-/// @param frame header and body, without the length in front
-/// @param answered false for a Produce with acks=0
-/// @param repeats something may be in it twice
+/// @param frame the header and body, without the length prefix
+/// @param answered false for a Produce with acks=0, which gets no response
+/// @param repeats whether it may contain duplicate elements
 @SuppressWarnings("ArrayRecordComponent") // Compared by nobody.
 record Request(
         ApiKeys key, short version, long seed, int correlationId, byte[] frame, boolean answered, boolean repeats) {

@@ -2,8 +2,8 @@ package io.chronik.it.requests;
 
 import java.util.List;
 
-/// Chance from one seed: the same throws in every JVM. How odd a request becomes is thrown first: most are valid, some
-/// have a field or two that are not, a few are mostly odd.
+/// Seeded randomness that is the same in every JVM. It first decides how unusual a request will be: most are valid,
+/// some have one or two invalid fields, and a few are mostly invalid.
 final class RequestRandom {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 

@@ -17,8 +17,8 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a request by walking its schema. What the schema allows and a client would not send comes from here too:
-/// null and empty arrays, elements that are there twice, tags that nobody knows. Owned by one thread.
+/// Writes a request by walking its schema. It also produces what the schema allows but no client would send: null
+/// and empty arrays, duplicate elements, and unknown tagged fields. Owned by one thread.
 final class RequestWriter {
     private static final int MAX_BYTES = 4 << 20;
 

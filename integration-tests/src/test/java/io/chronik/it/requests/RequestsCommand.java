@@ -3,7 +3,7 @@ package io.chronik.it.requests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The generator by hand; `integration-tests/requests.sh` starts it and says how.
+/// Runs the generator manually. See `integration-tests/requests.sh` for its usage.
 final class RequestsCommand {
     private static final int CONNECTIONS = 64;
     private static final int PARTS = 10;

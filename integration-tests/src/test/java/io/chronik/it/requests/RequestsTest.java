@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A short run of the generator with a known seed, and in the nightly run a new one that is printed;
-/// `integration-tests/requests.sh` makes long ones.
+/// A short run of the generator with a fixed seed. The nightly run uses a new seed and prints it. For long runs,
+/// use `integration-tests/requests.sh`.
 @Tag("node")
 class RequestsTest {
     private static final long KNOWN_SEED = 0x14;

@@ -13,9 +13,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 
-/// TLS of clients that know a cluster's authority, by hand.
+/// Client-side TLS over a raw socket, for a client that trusts the cluster's CA.
 ///
-/// @param hello what each connection begins with
+/// @param hello the bytes that each connection starts with
 record ClientTls(SSLContext context, ByteBuffer hello) {
     static ClientTls of(Path authority) throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());

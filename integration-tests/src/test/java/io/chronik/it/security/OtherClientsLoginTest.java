@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Clients of other languages log in by each mechanism that they have.
+/// Clients in other languages authenticate with each SASL mechanism that they support.
 @Tag("files")
 class OtherClientsLoginTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);

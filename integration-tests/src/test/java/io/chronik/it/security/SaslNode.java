@@ -13,8 +13,8 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 
-/// A node that asks for a login by any mechanism, set up as Kafka's documentation has it. `admin` is a user of its
-/// settings, `alice` one of the metadata.
+/// A node that requires SASL and offers every mechanism, configured as in Kafka's documentation. The user `admin`
+/// is in its JAAS configuration, and `alice` in the metadata.
 final class SaslNode implements Node, AutoCloseable {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule";

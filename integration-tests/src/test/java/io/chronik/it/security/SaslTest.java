@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The official Java clients log in by each mechanism, to a node that is set up as Kafka's documentation has it.
+/// The official Java clients authenticate with each SASL mechanism, to a node that is configured as in Kafka's
+/// documentation.
 @Tag("node")
 class SaslTest {
     @SuppressWarnings("NullAway.Init")

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Three nodes go from open to secured, and get another authority, while clients produce: each of them goes on until it
-/// has moved, and nothing that was acknowledged is lost.
+/// Secures three nodes and rotates their CA while clients produce. Each client keeps working until it has switched
+/// to TLS, and no acknowledged record is lost.
 @Tag("cluster")
 class SecuredUnderLoadTest {
     private final Path directory = TempDirs.create("chronik-it-secured");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A node that runs goes from open to secured by `chronik security init` and `finish`, and gets new certificates.
+/// `chronik security init` and `finish` secure a running node, and `renew` rotates its certificates.
 @Tag("node")
 class SecuringCommandsTest {
     private final Path directory = TempDirs.create("chronik-it-securing");

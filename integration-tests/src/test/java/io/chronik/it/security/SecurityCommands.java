@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 
-/// `chronik security ...` as its users type it, and the files that it leaves them.
+/// Runs `chronik security ...` as a user would, and gives access to the files that it writes.
 ///
 /// @param files the administrator's directory
 public record SecurityCommands(Path files, Node node) {

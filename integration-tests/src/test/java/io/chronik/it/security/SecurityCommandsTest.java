@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// `chronik security user`, `acl` and `can` against a node where the cluster's rules count.
+/// `chronik security user`, `acl` and `can` against a node with authorization enabled.
 @Tag("node")
 class SecurityCommandsTest {
     private static final Path DIRECTORY = TempDirs.create("chronik-it-security");

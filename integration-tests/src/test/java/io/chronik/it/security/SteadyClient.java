@@ -14,7 +14,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 
-/// A producer that goes on whatever is done to its cluster, as its users leave it: it retries by itself what it may.
+/// A producer that keeps sending whatever happens to its cluster. It relies only on the client's own retries.
 final class SteadyClient implements AutoCloseable {
     private static final int IN_FLIGHT = 200;
     private static final int PROGRESS = 500;

@@ -11,9 +11,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// Producers that wait for each answer: how many records they send is how fast the node serves them, and they leave it
-/// to
-/// others what the machine can do beside that.
+/// Producers that wait for each acknowledgement. Their rate shows how fast the node serves them, and they do not
+/// saturate the machine.
 final class SteadyLoad implements AutoCloseable {
     private static final int RECORD_BYTES = 100;
 

@@ -11,7 +11,8 @@ import org.apache.kafka.common.security.auth.SaslExtensionsCallback;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 
-/// What an application gives Kafka's client that logs in with tokens: a new one whenever the client wants one.
+/// The callback handler that an application gives Kafka's client for OAUTHBEARER. It returns a new token on every
+/// call.
 public final class TokenCallbackHandler implements AuthenticateCallbackHandler {
     static volatile Supplier<String> next = () -> "";
 

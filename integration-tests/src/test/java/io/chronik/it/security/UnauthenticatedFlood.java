@@ -10,8 +10,9 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 
-/// Connections that never log in. They come to a node from many addresses, one after the other in equal steps, and each
-/// stays as long as it may. On one thread, as all of it takes from those whom it must not disturb.
+/// Connections that never authenticate. They arrive from many addresses at a steady rate, and stay open for as long
+/// as the node allows. One thread drives them all, so that the flood takes little CPU time from the clients that it
+/// must not disturb.
 final class UnauthenticatedFlood implements AutoCloseable {
     private static final int ADDRESSES = 50;
     /// Of every 100; all others say nothing.

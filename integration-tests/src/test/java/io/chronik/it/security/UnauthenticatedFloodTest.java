@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A small secured node goes on serving who has logged in, whoever else connects.
+/// A small secured node keeps serving authenticated clients during a flood of unauthenticated connections.
 ///
-/// The node has the heap that `bin/chronik start` takes on a machine of 512 MB, a quarter, and as much for buffers
-/// outside it; what TLS takes beside them has no bound of its own, so the whole process is looked at.
+/// The node has the heap that `bin/chronik start` chooses on a 512 MB machine, a quarter, and the same amount for
+/// off-heap buffers. The native memory of TLS has no limit of its own, so the test measures the whole process.
 @Tag("node")
 @Order(1) // It mostly waits.
 class UnauthenticatedFloodTest {

@@ -1,4 +1,4 @@
-/// Who clients are, and what they may do, seen by real clients.
+/// TLS, authentication and authorization, tested with real clients.
 @NullMarked
 package io.chronik.it.security;
 

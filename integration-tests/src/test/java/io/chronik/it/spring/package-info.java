@@ -1,4 +1,4 @@
-/// Spring Kafka as a program of its own.
+/// Runs a Spring Kafka application in its own process against a cluster.
 @NullMarked
 package io.chronik.it.spring;
 

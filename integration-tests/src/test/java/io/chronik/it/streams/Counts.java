@@ -13,8 +13,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
-/// Follows the committed counts of words in a topic. One that is not higher than the last of its word is an error: work
-/// that was done twice.
+/// Follows the committed word counts in a topic. A count that is not higher than the previous one for its word is
+/// an error, because it shows that work was done twice.
 final class Counts implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 

@@ -1,4 +1,4 @@
-/// Kafka Streams as a program of its own.
+/// Runs a Kafka Streams application in its own process against a cluster.
 @NullMarked
 package io.chronik.it.streams;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/// The tools of Kafka 4.3.1 for users, rules, quotas and delegation tokens, as an operator would type them.
+/// Runs Kafka 4.3.1's tools for users, ACLs, quotas and delegation tokens, as an operator would.
 @Tag("tools")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class KafkaSecurityToolsTest {

@@ -15,8 +15,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/// Copies records of one topic to the same partitions of another, as a member of a group: what a poll brings and how
-/// far that is go into one transaction. It aborts some of them, and then reads the same again.
+/// Copies records from one topic to the same partitions of another, as a member of a group. The records of each
+/// poll and their offsets go into one transaction. It aborts some transactions, and then reads those records again.
 public final class Copier implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(50);
 

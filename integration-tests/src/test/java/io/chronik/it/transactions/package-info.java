@@ -1,4 +1,4 @@
-/// Transactions as programs of the official Java clients use them.
+/// Transactions, as applications use them with the official Java clients.
 @NullMarked
 package io.chronik.it.transactions;
 

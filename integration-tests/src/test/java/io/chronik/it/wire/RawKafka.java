@@ -34,7 +34,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.awaitility.Awaitility;
 
-/// The few requests that tests need to set a scene, over one [WireClient], each in a fixed version.
+/// The few requests that tests need for their setup, sent over one [WireClient], each in a fixed version.
 public final class RawKafka implements AutoCloseable {
     private static final int PRODUCE_BY_NAME = 12;
     private static final int LIST_OFFSETS = 10;

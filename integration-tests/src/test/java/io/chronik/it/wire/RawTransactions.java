@@ -31,8 +31,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.awaitility.Awaitility;
 
-/// The requests of a transactional producer, as raw as the test wants them. Errors that pass by themselves, while a
-/// coordinator loads or the transaction before is ending, are waited for.
+/// Sends the requests of a transactional producer directly. It retries transient errors, which occur while a
+/// coordinator loads or the previous transaction completes.
 public record RawTransactions(RawKafka kafka) {
     public static final short NEWEST_INIT = 5;
     public static final short NEWEST_CLASSIC_ADD = 3;

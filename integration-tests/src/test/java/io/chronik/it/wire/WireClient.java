@@ -20,8 +20,8 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.jspecify.annotations.Nullable;
 
-/// A socket without a client's wits: sends exactly what it is told, in the version it is told, never retries, and
-/// reads back what comes. Blocking; one thread.
+/// A minimal Kafka client. It sends exactly the given request in the given version, never retries, and reads
+/// whatever comes back. Blocking; used by one thread.
 public final class WireClient implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MS = 5_000;
     private static final int READ_TIMEOUT_MS = 30_000;

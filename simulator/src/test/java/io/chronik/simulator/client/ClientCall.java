@@ -16,8 +16,8 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
-/// A request of a client at a node, and who takes the answer. It comes as bytes, so that it says no more than
-/// its version can.
+/// A client's request to a node, with the callback for its response. The request is serialized, so that it carries
+/// only the fields of its version.
 final class ClientCall implements ClientRequest {
     /// By name; the one after names topics by id.
     static final short COMMIT_VERSION = 9;

@@ -11,8 +11,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
-/// A connection of a client to one node. It ends with the first request that is not answered in time: what was asked
-/// over it may still be done.
+/// A client's connection to one node. It closes when a request times out, although the node may still execute that
+/// request.
 final class ClientWire {
     private final Cluster cluster;
     private final int node;

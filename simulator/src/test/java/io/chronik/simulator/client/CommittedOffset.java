@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What a group has committed of one partition, as those who asked know it.
+/// Checks a group's committed offset for one partition against what clients have sent and been told.
 ///
-/// - G1: what is shown is not below what was acknowledged, or shown, before it was asked for. A coordinator
-///   that another one has followed without its knowledge may show less, as in Kafka: its answers don't count.
-/// - G2: what is shown was sent as a commit; in a transaction, when its producer has asked for the end.
+/// - G1: OffsetFetch never returns less than what was acknowledged or returned before the request. As in Kafka, a
+///   coordinator that does not know it was replaced may return less, so its responses are ignored.
+/// - G2: every returned offset was sent in a commit. A transactional one is returned only after its producer has
+///   requested the end of the transaction.
 ///
-/// Who wants stable offsets is also shown no less than what a transaction has committed whose producer knows of its
-/// end.
+/// A client that requires stable offsets also never gets less than the offset of a transaction whose producer knows
+/// that it committed.
 public final class CommittedOffset {
     static final long NONE = -1;
 

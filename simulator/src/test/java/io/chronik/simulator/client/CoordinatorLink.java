@@ -15,8 +15,8 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.jspecify.annotations.Nullable;
 
-/// The way of a producer to the coordinator of a key, wherever that is. A request goes again until somebody says
-/// something else than "not here" and "not now".
+/// Routes a producer's requests to the coordinator of a key. It retries until the response is something other than
+/// a wrong or unavailable coordinator.
 final class CoordinatorLink {
     private static final Set<Errors> NOT_HERE = Set.of(Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE);
     private static final Set<Errors> NOT_NOW = Set.of(

@@ -20,9 +20,9 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.apache.kafka.common.requests.OffsetCommitResponse;
 
-/// A consumer of one partition without a membership, as after `assign()`: commits ever larger offsets, each
-/// again until it is acknowledged, and asks what is committed; or only asks. One request at a time, to
-/// whichever node it was told is the group's coordinator.
+/// A consumer of one partition without group membership, as after `assign()`. It either commits increasing offsets,
+/// retrying each until it is acknowledged, and fetches the committed offset, or it only fetches. It sends one
+/// request at a time, to the node that it was told is the coordinator.
 public final class GroupClient {
     private static final int ADDRESS = 200;
     private static final int NOBODY = 0;

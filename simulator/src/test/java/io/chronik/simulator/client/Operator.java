@@ -22,7 +22,7 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterC
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.jspecify.annotations.Nullable;
 
-/// Asks whichever node was elected controller last for changes, and does not wait for its answer.
+/// Sends admin requests to the most recently elected controller, without waiting for the responses.
 public final class Operator {
     private final Cluster cluster;
     private int changes;

@@ -23,8 +23,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.jspecify.annotations.Nullable;
 
-/// What one transactional producer writes to one partition, in order. All that is not acknowledged goes again, to
-/// whoever leads by then.
+/// The batches that one transactional producer writes to one partition, in order. Unacknowledged batches are resent
+/// to the current leader.
 final class PartitionWrites {
     private static final int ALL = -1;
     private static final Set<Errors> AGAIN = Set.of(

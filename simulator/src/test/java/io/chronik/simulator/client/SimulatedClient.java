@@ -21,8 +21,8 @@ import java.util.List;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// An idempotent producer of one partition: sends again what it has no good answer for, and keeps some batches in
-/// flight, over one connection at a time.
+/// An idempotent producer for one partition. It keeps several batches in flight on one connection at a time, and
+/// resends those that were not acknowledged.
 public final class SimulatedClient {
     private static final int ADDRESS = 100;
 

@@ -20,8 +20,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
-/// The groups of a cluster that has `__consumer_offsets`: of each, one client that commits, or transactions that do,
-/// and one that looks.
+/// The consumer groups of a seed. Each has one writer of offsets, either a client or transactions, and one client
+/// that only reads them.
 public final class SimulatedGroups {
     static final long REFUSED = -2;
 

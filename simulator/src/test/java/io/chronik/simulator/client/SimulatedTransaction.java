@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// A transaction as its producer knows it, and what the partitions have said of it since.
+/// A transaction as its producer knows it, and what its partitions have shown of it since.
 public final class SimulatedTransaction {
     /// What a producer has sent: a partition's batches are found again by this.
     public record Sent(SimulatedTransaction transaction, int index, int crc) {}

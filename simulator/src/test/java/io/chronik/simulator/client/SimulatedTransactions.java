@@ -12,7 +12,7 @@ import java.util.Map;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// The transactional producers of a cluster that has `__transaction_state`, and all that they have sent.
+/// The transactional producers of a seed, and everything that they have sent.
 public final class SimulatedTransactions {
     private final Cluster cluster;
     private final List<TransactionalId> ids = new ArrayList<>();

@@ -4,8 +4,9 @@ import io.chronik.simulator.Cluster;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Oracle;
 
-/// An application with a transactional id. It has one producer after the other: a new one when the last was fenced, and
-/// sometimes beside one that lives on and does not know. Its offsets are those of a group of its own, ever larger ones.
+/// An application with one transactional id and a series of producers. It starts a new producer when the last one
+/// was fenced, and sometimes beside a live one, which then becomes a zombie. It commits increasing offsets for its
+/// own group.
 public final class TransactionalId {
     private final String id;
     private final Cluster cluster;

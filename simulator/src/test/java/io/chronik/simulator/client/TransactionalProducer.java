@@ -26,10 +26,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.jspecify.annotations.Nullable;
 
-/// One life of a transactional producer, which goes on after errors as that of the Java client does: from its
-/// InitProducerId until it is fenced, or its application forgets it with whatever is open.
+/// One transactional producer, from its InitProducerId until it is fenced or its application abandons it, possibly
+/// with an open transaction. It recovers from errors as the Java client does.
 ///
-/// With `raising` it speaks the protocol of transaction version 2 (KIP-890), otherwise the classic one.
+/// With `raising` it uses transaction version 2 (KIP-890), otherwise the classic protocol.
 final class TransactionalProducer {
     private static final int ADDRESS = 300;
     private static final long NO_ID = -1;

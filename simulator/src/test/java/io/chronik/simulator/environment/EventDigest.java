@@ -1,6 +1,6 @@
 package io.chronik.simulator.environment;
 
-/// A hash over what has happened, in order: two runs of a seed are the same when it is.
+/// A hash of all events in order. Two runs of a seed are identical if their digests are equal.
 public final class EventDigest {
     private long hash = 0xCBF29CE484222325L;
 

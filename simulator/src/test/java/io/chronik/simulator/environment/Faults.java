@@ -1,7 +1,7 @@
 package io.chronik.simulator.environment;
 
-/// What a seed has against its cluster: some kinds of faults, each at some rate. Most seeds leave most of them out, so
-/// that none hides behind another. A period of 0: never.
+/// The kinds of fault that a seed injects, each with its rate. Most seeds leave most kinds out, so that one fault
+/// does not hide another. A period of 0 means never.
 public record Faults(
         double lossPercent,
         double slowMessagePercent,

@@ -3,8 +3,8 @@ package io.chronik.simulator.environment;
 import java.util.List;
 import java.util.Random;
 
-/// One stream of dice. Each place that rolls has its own, made from the seed and its name, so that a change in one
-/// place leaves the others' rolls as they were.
+/// One stream of random numbers. Each user derives its own stream from the seed and its name, so that a change in
+/// one place does not alter the numbers that the others get.
 public final class SeededRandom {
     private final Random random;
 

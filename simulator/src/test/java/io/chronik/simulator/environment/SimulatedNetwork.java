@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Carries messages between nodes and clients: late, in another order, or not at all. A cut is of one
-/// direction.
+/// Carries messages between nodes and clients, and delays, reorders or drops them. A network partition applies to
+/// one direction.
 public final class SimulatedNetwork {
     private record Link(int from, int to) implements Comparable<Link> {
         @Override

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Supplier;
 
-/// A process: it runs what is given to it until it ends, and nothing while it is stopped (SIGSTOP), after which all of
-/// that comes at once.
+/// A process that runs events until it ends. While it is paused (SIGSTOP) it queues them, and runs them all when it
+/// resumes.
 public final class SimulatedProcess {
     private final VirtualTime time;
     private final SeededRandom chance;

@@ -10,8 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Rounds of syncs in virtual time: one after the other, and who asks meanwhile is in the next one. The bytes become
-/// durable at some moment of the round.
+/// Group commit in virtual time. Syncs run one at a time, and a request that arrives during a sync joins the next
+/// one. The bytes become durable at a random moment during the sync.
 public final class VirtualSyncer implements DiskSyncer {
     private final SimulatedProcess process;
     private final SeededRandom chance;

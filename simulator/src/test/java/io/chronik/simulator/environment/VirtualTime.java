@@ -3,7 +3,7 @@ package io.chronik.simulator.environment;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The one thread of a simulation: events in the order of their times, and of their making where those are equal.
+/// The simulation's only thread. It runs events in time order, and in creation order when their times are equal.
 public final class VirtualTime {
     private record Event(long atUs, long number, Runnable action) {
         boolean isBefore(Event other) {

@@ -21,8 +21,8 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/// The simulation with one [Mutant] in it: that source is compiled anew, in memory, and everything of Chronik is loaded
-/// anew beside it. The product has no switch for this.
+/// The simulation with one [Mutant] applied. The changed source is compiled in memory, and all of Chronik's classes
+/// are reloaded with it, so production code needs no switch for mutants.
 final class MutantCode extends ClassLoader {
     private final Map<String, byte[]> compiled;
 

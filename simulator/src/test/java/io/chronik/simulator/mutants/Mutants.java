@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// The faults that the simulation has to find; beside those that few seeds find are some that do. To look for seeds:
-/// `Mutants FIRST_SEED COUNT [NAME]`.
+/// Deliberate bugs that the simulation must detect. A bug that few seeds detect lists some seeds that do. To search
+/// for such seeds, run `Mutants FIRST_SEED COUNT [NAME]`.
 final class Mutants {
     private Mutants() {}
 

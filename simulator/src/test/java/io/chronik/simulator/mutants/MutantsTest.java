@@ -10,7 +10,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The simulation is believed because it finds these.
+/// Shows that the simulation can fail: it must detect every mutant.
 @Tag("mutants")
 @Execution(ExecutionMode.CONCURRENT)
 class MutantsTest {

@@ -4,7 +4,8 @@ import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
 
-/// Faults in writing past the page cache and from copies in memory, which the crash simulation of `log` has to find.
+/// Deliberate bugs in direct I/O and in writes from in-memory copies, which the crash simulation of `log` must
+/// detect.
 final class TailMutants {
     private TailMutants() {}
 

@@ -4,7 +4,7 @@ import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
 
-/// Faults of transactions that the simulation has to find.
+/// Deliberate bugs in transactions that the simulation must detect.
 final class TransactionMutants {
     private TransactionMutants() {}
 

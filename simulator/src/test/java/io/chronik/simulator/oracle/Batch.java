@@ -6,7 +6,7 @@ import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
-/// A record batch as it lies in a log. `crc` is that of its bytes, without offset and epoch.
+/// A record batch as stored in a log. `crc` covers its bytes except for the offset and the leader epoch.
 public record Batch(
         long baseOffset,
         long endOffset,

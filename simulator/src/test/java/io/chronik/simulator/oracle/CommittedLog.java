@@ -3,7 +3,7 @@ package io.chronik.simulator.oracle;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the leaders of a partition have declared committed, as a run of batches: it only grows.
+/// The batches that a partition's leaders have declared committed. It only grows.
 public final class CommittedLog {
     private final List<Batch> batches = new ArrayList<>();
 

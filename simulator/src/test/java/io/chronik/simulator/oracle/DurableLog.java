@@ -9,8 +9,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What of a partition a power cut would leave on a node for certain, read from the bytes of its segment files. Knows
-/// nothing of the log's own memory.
+/// The part of a replica that would certainly survive a power loss. It is read from the bytes of the segment files,
+/// never from the log's in-memory state.
 final class DurableLog {
     /// Parsed once for as long as the disk gives the same array.
     private static final class Segment {

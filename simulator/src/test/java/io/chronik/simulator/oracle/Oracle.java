@@ -27,19 +27,20 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
-/// Knows everything and believes nobody: what is durable it reads from the disks' bytes. Asked after every event.
+/// Checks the replication and metadata invariants after every event. It reads what is durable from the bytes on the
+/// disks, and does not trust the nodes.
 ///
 /// - O1: at most one process leads a partition in a leader epoch.
-/// - O2: what a leader declares committed is durable on every member of the committed in-sync set, and stays so.
-/// - O3: what is committed is the same on all replicas.
-/// - O4: what is acknowledged is durable on as many replicas as promised.
-/// - O5: the in-sync set is among the replicas, and epochs go up.
-/// - O6: a follower that fetches holds everything below its fetch offset durably.
-/// - O7: what is acknowledged is in the log once, in the producer's order, at the offset that was answered.
-/// - O8: where a leader says that the log ends is not below what a leader before it has committed.
-/// - M1: nodes that have applied as much of the metadata have the same image.
-/// - M2: no request of a node makes its controller fail.
-/// - M3, M4: at the end every node has all of the metadata; a snapshot of it loads equal.
+/// - O2: what a leader declares committed is, and stays, durable on every member of the committed ISR.
+/// - O3: committed data is the same on all replicas.
+/// - O4: acknowledged data is durable on as many replicas as guaranteed.
+/// - O5: the ISR is a subset of the replicas, and epochs only increase.
+/// - O6: a follower durably holds everything below its fetch offset.
+/// - O7: an acknowledged record is in the log once, in its producer's order, at the acknowledged offset.
+/// - O8: a leader never reports an end offset below what an earlier leader committed.
+/// - M1: nodes that have applied the same amount of metadata have the same image.
+/// - M2: no request from a node makes the controller fail.
+/// - M3, M4: at the end every node has all metadata, and a snapshot of it loads to an equal image.
 public final class Oracle {
     private final Cluster cluster;
     private final TransactionOracle transactions;

@@ -1,6 +1,6 @@
 package io.chronik.simulator.oracle;
 
-/// A seed has shown that something is not as promised.
+/// A seed has violated an invariant.
 public final class SimulationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -22,19 +22,19 @@ import org.apache.kafka.coordinator.transaction.TransactionCoordinatorRecordSerd
 import org.apache.kafka.coordinator.transaction.generated.TransactionLogKey;
 import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
 
-/// Holds what partitions and readers have of transactions against what producers have sent and been told. It goes by
-/// what leaders have committed, as the [Oracle] tells it.
+/// Compares the transactions in partitions, and what consumers see of them, with what producers have sent and been
+/// told. The [Oracle] tells it what leaders have committed.
 ///
-/// - T1: all partitions have the same end of a transaction, and it is the one that its producer is told.
-/// - T2: a transaction that is committed is there as a whole, once and in order; one after the other.
-/// - T3: nothing is written by who is fenced once the one that fenced it has its answer.
-/// - T4: what is in a partition was sent there.
-/// - T5: readers of committed records are not let further than the first one that is undecided, and never less far than
-///   before by who serves the latest.
-/// - T6: they are shown exactly what is committed, wherever they begin, by every replica that serves.
-/// - T7: the coordinator has decided an end before a partition has it, knows of each partition that is written to, and
-///   calls a transaction ended when all of them know.
-/// - T8: in peace every transaction ends.
+/// - T1: a transaction has the same outcome in all partitions, and it is the outcome that its producer was told.
+/// - T2: a committed transaction is complete, in order and present once. A producer's transactions do not overlap.
+/// - T3: a fenced producer writes nothing once its successor has its response.
+/// - T4: every record in a partition was sent to that partition.
+/// - T5: `read_committed` consumers cannot read beyond the first undecided record, and on the current leader that
+///   point never moves back.
+/// - T6: they see exactly the committed records, from any starting offset and on every replica that serves reads.
+/// - T7: the coordinator decides the outcome before any partition gets a marker, knows every partition that is
+///   written to, and completes a transaction only when all have its marker.
+/// - T8: once the faults stop, every transaction ends.
 final class TransactionOracle {
     private static final byte PREPARE_COMMIT = 2;
     private static final byte PREPARE_ABORT = 3;

@@ -8,8 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The transactions in what is committed of one partition: which of its batches belong together, and how they have
-/// ended.
+/// The transactions in one partition's committed data: which batches belong together, and the outcome of each.
 final class TransactionsOfPartition {
     /// Of one producer, up to its next marker. `of` is null where nobody knows what was sent.
     static final class Run {

@@ -12,8 +12,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
-/// An ordinary producer that sends a few hundred records a second to one partition and notes when each was
-/// acknowledged: the longest gap between two acknowledgements is what a client feels of a fault.
+/// A producer with default settings that sends a few hundred records a second to one partition, and records when
+/// each was acknowledged. The longest gap between two acknowledgements is the outage that a client sees.
 public final class AckClock implements AutoCloseable {
     private static final long PERIOD_NS = 2_000_000;
 

@@ -2,7 +2,7 @@ package io.chronik.it.cluster.load;
 
 import java.util.concurrent.locks.LockSupport;
 
-/// The pace of a client: it is part of the load, not a wait for something to happen.
+/// Limits a client's rate. The pauses are part of the load; they do not wait for a condition.
 public final class Pace {
     private Pace() {}
 

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/// Records that were acknowledged with acks=all, and that must be there whatever happens then.
+/// Records that were acknowledged with acks=all, and must therefore survive any later fault.
 public final class Produced {
     private final String topic;
     private final int partitions;

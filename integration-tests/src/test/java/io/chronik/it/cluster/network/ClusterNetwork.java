@@ -2,7 +2,7 @@ package io.chronik.it.cluster.network;
 
 import java.util.List;
 
-/// What lies between the nodes of a cluster under test, and between them and the clients, which are in the tests' own
+/// The network between the nodes of a test cluster, and between them and the clients, which run in the test's
 /// process.
 public interface ClusterNetwork extends AutoCloseable {
     /// Stands for all clients where a node's id is asked for.

@@ -3,7 +3,7 @@ package io.chronik.it.cluster.network;
 import io.chronik.it.node.Node;
 import java.util.List;
 
-/// All nodes on loopback, each with ports of its own; it cannot be cut.
+/// All nodes on loopback, each with its own ports. This network cannot be partitioned.
 public final class LoopbackNetwork implements ClusterNetwork {
     private final String host;
 

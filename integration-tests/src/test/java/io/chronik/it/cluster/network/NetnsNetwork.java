@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/// A network namespace per node, joined by a bridge on which the clients are too. Needs root and `ip`.
+/// One network namespace per node, joined by a bridge that the clients are also on. Needs root and `ip`.
 ///
-/// A cut is a wrong hardware address: the sender is told that the other one has an address which nobody has, so its
-/// packets reach no one and it hears of nothing. That works for one direction alone, needs no packet filter, and ends
-/// when the right address is asked for again.
+/// To partition a link, the sender is given a hardware address that nobody has, so its packets vanish without an
+/// error. This works for a single direction and needs no packet filter. The partition ends when the sender resolves
+/// the address again.
 public final class NetnsNetwork implements ClusterNetwork {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final String NOBODY = "02:00:00:00:00:01";

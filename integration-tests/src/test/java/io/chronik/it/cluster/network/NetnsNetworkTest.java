@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The tool is trusted after it has been seen to cut, and only what it was told to.
+/// Shows that the test network partitions the requested links, and only those.
 @Tag("cluster")
 class NetnsNetworkTest {
     @Test
