@@ -24,6 +24,7 @@
     <module>coordinators</module>
     <module>admin</module>
     <module>server</module>
+    <module>security</module>
     <module>console</module>
     <module>junit</module>
     <module>simulator</module>
@@ -70,6 +71,8 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>${project.version}</version></dependency>

@@ -1,3 +1,2 @@
 io.chronik.groups.GroupsFeature
-io.chronik.security.SecurityFeature
 io.chronik.transactions.TransactionsFeature

@@ -1,7 +1,5 @@
 package io.chronik.server.metrics;
 
-import io.chronik.security.quota.ThrottleMeter;
-import io.chronik.security.sasl.AuthenticationMeter;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
 import io.chronik.server.memory.NodeMemory;
@@ -62,8 +60,6 @@ public final class NodeMetrics {
     private final StorageMeters storage = new StorageMeters();
     private final ReplicationMeters replication = new ReplicationMeters();
     private final SentinelMeters sentinel = new SentinelMeters();
-    private final LoginMeters logins = new LoginMeters();
-    private final LimitMeters limits = new LimitMeters();
     private final CertificateMeters certificates = new CertificateMeters();
     private final MessagesInMeter led = new MessagesInMeter();
     private final RaftChannelMeters raftChannel = new RaftChannelMeters();
@@ -111,16 +107,8 @@ public final class NodeMetrics {
         timeoutFactor = current;
     }
 
-    public ThrottleMeter limits() {
-        return limits;
-    }
-
     public CertificateMeter certificates() {
         return certificates;
-    }
-
-    public AuthenticationMeter logins() {
-        return logins;
     }
 
     /// For the registry of partitions, before it opens any.
@@ -192,8 +180,6 @@ public final class NodeMetrics {
                 "chronik_overload_timeout_factor",
                 "Factor by which the session timeout is extended because the machine is overloaded; 1 if it is not.",
                 timeoutFactor.getAsInt());
-        logins.collect(families);
-        limits.collect(families);
         MemoryMetrics.collect(families, memory.get());
         certificates.collect(families, Instant.now());
         raftChannel.collect(families);

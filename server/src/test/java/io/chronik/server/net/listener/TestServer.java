@@ -14,7 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /// A listener on a free port of the loopback, with the handler of a test.
-final class TestServer implements AutoCloseable {
+public final class TestServer implements AutoCloseable {
     static RequestHandler versions() {
         return new Apis.Builder(RequestInterceptor.OPEN).build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0));
     }
@@ -28,21 +28,21 @@ final class TestServer implements AutoCloseable {
     final SocketServer network;
     final KafkaListener listener;
 
-    TestServer(NetworkSettings settings, RequestHandler handler) throws BindFailure {
+    public TestServer(NetworkSettings settings, RequestHandler handler) throws BindFailure {
         this(EventLoops.start(2), settings, handler);
     }
 
-    TestServer(EventLoops loops, NetworkSettings settings, RequestHandler handler) throws BindFailure {
+    public TestServer(EventLoops loops, NetworkSettings settings, RequestHandler handler) throws BindFailure {
         this(loops, settings, ListenerSecurity.NONE, handler);
     }
 
-    TestServer(EventLoops loops, NetworkSettings settings, ListenerSecurity security, RequestHandler handler)
+    public TestServer(EventLoops loops, NetworkSettings settings, ListenerSecurity security, RequestHandler handler)
             throws BindFailure {
         this("PLAINTEXT", loops, settings, security, handler);
     }
 
     /// `name` is the listener's, which its lines in the log have.
-    TestServer(
+    public TestServer(
             String name, EventLoops loops, NetworkSettings settings, ListenerSecurity security, RequestHandler handler)
             throws BindFailure {
         this.loops = loops;
@@ -50,7 +50,7 @@ final class TestServer implements AutoCloseable {
         listener = network.listen(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), security, handler);
     }
 
-    RawClient client() throws IOException {
+    public RawClient client() throws IOException {
         return new RawClient(listener.address());
     }
 

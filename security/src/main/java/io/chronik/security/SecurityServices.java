@@ -1,0 +1,144 @@
+package io.chronik.security;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.metadata.security.TokenSecret;
+import io.chronik.security.authorization.RequestAuthorizer;
+import io.chronik.security.quota.ClientQuotas;
+import io.chronik.security.quota.ConnectionQuotas;
+import io.chronik.security.sasl.MetadataCredentialStore;
+import io.chronik.security.sasl.NodeAuthenticator;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.TopicLookup;
+import io.chronik.server.config.Listener;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.config.sasl.SaslConfigParser;
+import io.chronik.server.config.sasl.SaslListeners;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
+import io.chronik.server.http.auth.UserDirectory;
+import io.chronik.server.net.ConnectionAuthenticator;
+import io.chronik.server.net.listener.ListenerSecurity;
+import io.chronik.server.net.tls.Encryption;
+import io.chronik.server.security.NodeSecurity;
+import io.chronik.server.tls.NodeTls;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.server.authorizer.Authorizer;
+import org.jspecify.annotations.Nullable;
+
+/// Creates a node's authorizer, authenticator and quotas, and keeps them up to date with the metadata. Close it
+/// after the client listeners. Thread-safe.
+final class SecurityServices implements NodeSecurity, AutoCloseable {
+    private final NodeSettings settings;
+    private final SaslListeners sasl;
+    private final NodeTls tls;
+    private final MetadataService metadata;
+    private final RequestAuthorizer authorizer;
+    private final NodeAuthenticator authenticator;
+    private final ClientQuotas clientQuotas;
+    private final ConnectionQuotas connectionQuotas;
+
+    /// @param sasl the result of [NodeAuthenticator#readConfig]
+    SecurityServices(
+            NodeContext node, SaslListeners sasl, NodeTls tls, MetadataService metadata, AuthorizationTable table) {
+        NodeConfig config = node.config();
+        SecurityMetrics metrics = new SecurityMetrics();
+        node.metrics().register(metrics::collect);
+        this.settings = config.settings();
+        this.sasl = sasl;
+        this.tls = tls;
+        this.metadata = metadata;
+        this.authorizer = new RequestAuthorizer(
+                settings,
+                table,
+                new TopicLookup(metadata::image, config.topics().autoCreate()),
+                node.lanes().lane("audit"));
+        this.authenticator = new NodeAuthenticator(
+                new MetadataCredentialStore(
+                        metadata::image,
+                        metadata.clusterId(),
+                        TokenSecret.of(settings.set()),
+                        System::currentTimeMillis),
+                metrics);
+        this.clientQuotas = new ClientQuotas(settings, System::nanoTime, metrics);
+        this.connectionQuotas = new ConnectionQuotas(settings, System::nanoTime);
+
+        metadata.addListener(authorizer);
+        metadata.addListener(new InternalListenerWarning(
+                config.listeners().internal().bind(),
+                authorizer::isEnabled,
+                () -> tls.nodes().mode() == Encryption.Mode.REQUIRED));
+        metadata.addListener(authenticator);
+        metadata.addListener(clientQuotas);
+        metadata.addListener(connectionQuotas);
+    }
+
+    @Override
+    public RequestAuthorizer requestAuthorizer() {
+        return authorizer;
+    }
+
+    @Override
+    public ReadAuthorizer readAuthorizer() {
+        return authorizer;
+    }
+
+    @Override
+    public Authorizer topicAuthorizer() {
+        return authorizer.topicAuthorizer();
+    }
+
+    @Override
+    public boolean isAuthorizationEnabled() {
+        return authorizer.isEnabled();
+    }
+
+    @Override
+    public MonitoringAuthorizer monitoringAuthorizer() {
+        return authorizer.forHttp(authenticator::verifyPassword);
+    }
+
+    @Override
+    public UserDirectory httpUsers() {
+        return new HttpUsers(authenticator, authorizer, metadata::image);
+    }
+
+    @Override
+    public ListenerSecurity forListener(Listener listener) {
+        SecurityProtocol protocol = SecurityProtocol.forName(listener.securityProtocol());
+        ConnectionAuthenticator authentication = switch (protocol) {
+            case PLAINTEXT -> optionalSasl(listener);
+            case SSL -> ConnectionAuthenticator.NONE;
+            case SASL_PLAINTEXT, SASL_SSL -> authenticator.of(sasl.of(listener), true);
+        };
+        return new ListenerSecurity(
+                protocol, tls.of(listener), clientQuotas.after(authentication), connectionQuotas.of(listener.name()));
+    }
+
+    /// Once the cluster's settings enable TLS on a PLAINTEXT listener, a client without a certificate can use SASL
+    /// there. The mechanisms are not loaded before that.
+    private ConnectionAuthenticator optionalSasl(Listener listener) {
+        AtomicReference<@Nullable ConnectionAuthenticator> created = new AtomicReference<>();
+        return (connection, requests) -> {
+            if (!tls.ofCluster().isOn()) return requests;
+            if (created.get() == null)
+                created.compareAndSet(
+                        null, authenticator.of(SaslConfigParser.offered(settings, listener.name()), false));
+            return requireNonNull(created.get()).wrap(connection, requests);
+        };
+    }
+
+    @Override
+    public ConnectionAuthenticator impersonationQuotas() {
+        return clientQuotas.after(ConnectionAuthenticator.NONE);
+    }
+
+    @Override
+    public void close() {
+        authenticator.close();
+    }
+}

@@ -1,0 +1,165 @@
+package io.chronik.security.authorization;
+
+import io.chronik.base.Lane;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.security.acl.AclAuthorizer;
+import io.chronik.security.acl.AclPolicy;
+import io.chronik.security.acl.AuthorizationState;
+import io.chronik.security.audit.AuditLog;
+import io.chronik.security.audit.AuditedRequest;
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.RequestInterceptor;
+import io.chronik.server.authorization.ApiAuthorization;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.ChangeReader;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.authorization.ResourcePermission;
+import io.chronik.server.authorization.TopicLookup;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.server.http.auth.MonitoringAuthorizer;
+import io.chronik.server.net.ClientConnection;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.quorum.ImageListener;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.apache.kafka.server.authorizer.Authorizer;
+import org.jspecify.annotations.Nullable;
+
+/// Authorizes every request on the client listeners. A request reaches its handler only through its entry in the
+/// [AuthorizationTable]. While authorization is disabled, the permission checks are skipped. Administrative changes
+/// go to the audit log in both cases.
+///
+/// The ACLs come from the metadata. Until the first metadata image has arrived, everything is denied. Thread-safe.
+public final class RequestAuthorizer implements RequestInterceptor, ReadAuthorizer, ImageListener {
+    private static final Permission READ_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.READ);
+
+    private static final AuthorizationState BEFORE_FIRST_IMAGE =
+            new AuthorizationState("", true, false, new AclPolicy(List.of(), Set.of(), false));
+
+    private final NodeSettings settings;
+    private final AuthorizationTable table;
+    private final TopicLookup topics;
+    private final AuditLog audit;
+    private final AclAuthorizer acls = new AclAuthorizer();
+    private final Map<Long, DecisionCache> byConnection = new ConcurrentHashMap<>();
+    private volatile AuthorizationState state;
+
+    /// `lane` must be used for nothing but the audit log.
+    public RequestAuthorizer(NodeSettings settings, AuthorizationTable table, TopicLookup topics, Lane lane) {
+        this.settings = settings;
+        this.table = table;
+        this.topics = topics;
+        this.audit = new AuditLog(lane);
+        this.state = BEFORE_FIRST_IMAGE;
+    }
+
+    @Override
+    public void onImage(ImageDelta delta) {
+        if (!delta.security() && delta.configs().isEmpty()) return;
+        AuthorizationState now = AuthorizationState.of(settings, delta.after());
+        if (now.equals(state)) return;
+        if (now.enabled()) acls.update(now.policy());
+        state = now;
+    }
+
+    @Override
+    public void check(ApiKeys api) {
+        table.get(api);
+    }
+
+    @Override
+    public void intercept(ClientRequest request, ApiHandler handler) {
+        ApiAuthorization<?, ?> api = table.get(request.header().apiKey());
+        ChangeReader changes = api.changes();
+        ApiHandler next = changes != null && changes.canChange(request, topics)
+                ? allowed -> handler.handle(new AuditedRequest(
+                        allowed, changes, audit, topics.image().get()))
+                : handler;
+        AuthorizationState now = state;
+        if (now.enabled()) api.authorize(request, permissions(now, request, api.logsAllowed()), topics, next);
+        else next.handle(request);
+    }
+
+    @Override
+    public @Nullable Predicate<String> of(ClientRequest request) {
+        AuthorizationState now = state;
+        if (!now.enabled()) return null;
+        RequestPermissions permissions = permissions(now, request, false);
+        return topic -> permissions.authorize(READ_TOPIC.on(topic));
+    }
+
+    /// The authorizer for the group coordinator, which filters the topics that match a member's regular expression.
+    public Authorizer topicAuthorizer() {
+        return new ReadOnlyAuthorizer((request, action) -> {
+            AuthorizationState now = state;
+            return !now.enabled()
+                    || now.isExempt(request.principal(), request.securityProtocol())
+                    || acls.allows(
+                            request,
+                            action.operation(),
+                            action.resourcePattern().resourceType(),
+                            action.resourcePattern().name());
+        });
+    }
+
+    /// The authorizer for HTTP endpoints. `passwords` authenticates a user by name and password.
+    public MonitoringAuthorizer forHttp(BiFunction<String, String, Optional<KafkaPrincipal>> passwords) {
+        return new HttpAuthorizer(this, passwords);
+    }
+
+    /// Whether authorization is enabled. Before the first metadata image the node's settings decide, so that an
+    /// unsecured node serves its HTTP endpoints while it starts.
+    public boolean isEnabled() {
+        AuthorizationState now = state;
+        return now.equals(BEFORE_FIRST_IMAGE)
+                ? AuthorizationState.of(settings, topics.image().get()).enabled()
+                : now.enabled();
+    }
+
+    /// Authorizes an operation that is not a Kafka request. `what` names it in the audit log.
+    boolean authorize(ResourcePermission requested, AuthorizableRequestContext who, String what) {
+        AuthorizationState now = state;
+        boolean allowed = now.isExempt(who.principal(), who.securityProtocol())
+                || acls.allows(
+                        who,
+                        requested.permission().operation(),
+                        requested.permission().type(),
+                        requested.name());
+        if (!allowed) {
+            AuditLog.Origin origin = new AuditLog.Origin(who.principal(), who.clientAddress(), "", what);
+            audit.add(AuditLog.Entry.explained(origin, requested, false, now, who.securityProtocol()));
+        }
+        return allowed;
+    }
+
+    void logDenial(
+            String what, KafkaPrincipal who, InetAddress from, ResourcePermission requested, Supplier<String> rule) {
+        audit.add(new AuditLog.Entry(new AuditLog.Origin(who, from, "", what), requested, false, rule));
+    }
+
+    private RequestPermissions permissions(AuthorizationState now, ClientRequest request, boolean logsAllowed) {
+        return new RequestPermissions(request, decisions(now, request.connection()), acls, audit, logsAllowed);
+    }
+
+    private DecisionCache decisions(AuthorizationState now, ClientConnection connection) {
+        @Nullable DecisionCache known = byConnection.get(connection.id());
+        if (known != null && known.isValidFor(now, connection)) return known;
+        DecisionCache fresh = new DecisionCache(now, connection.principal());
+        if (byConnection.put(connection.id(), fresh) == null)
+            connection.onClose(() -> byConnection.remove(connection.id()));
+        return fresh;
+    }
+}

@@ -1,0 +1,66 @@
+package io.chronik.security.sasl;
+
+import io.chronik.security.sasl.JwtValidator.ValidToken;
+import io.chronik.security.sasl.SaslMechanism.Callbacks;
+import java.util.function.LongSupplier;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.UnsupportedCallbackException;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerExtensionsValidatorCallback;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback;
+import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
+
+/// OAUTHBEARER (RFC 7628): the client presents a token, and the token names the principal.
+final class OAuthBearerMechanism implements SaslMechanism {
+    private static final byte SEPARATOR = 1;
+    private static final int MAX_SEPARATORS = 64;
+
+    private final JwtValidator tokens;
+    private final LongSupplier wallMs;
+
+    OAuthBearerMechanism(JwtValidator tokens, LongSupplier wallMs) {
+        this.tokens = tokens;
+        this.wallMs = wallMs;
+    }
+
+    @Override
+    public String name() {
+        return OAuthBearerLoginModule.OAUTHBEARER_MECHANISM;
+    }
+
+    /// A token can be long, but the message around it has few fields.
+    @Override
+    public boolean isPlausible(byte[] message) {
+        int separators = 0;
+        for (byte one : message) if (one == SEPARATOR) separators++;
+        return separators <= MAX_SEPARATORS;
+    }
+
+    @Override
+    public SaslExchange begin() {
+        return new SaslExchange(this, new TokenCallbacks(), OAuthBearerSaslServer::new);
+    }
+
+    private final class TokenCallbacks extends Callbacks {
+        @Override
+        protected void handleOne(Callback callback) throws UnsupportedCallbackException {
+            switch (callback) {
+                case OAuthBearerValidatorCallback typed -> {
+                    try {
+                        ValidToken token = tokens.validate(typed.tokenValue(), wallMs.getAsLong());
+                        claimed = token.principalName();
+                        user = new AuthenticatedUser(
+                                new KafkaPrincipal(KafkaPrincipal.USER_TYPE, claimed), token.lifetimeMs(), () -> true);
+                        typed.token(token);
+                    } catch (InvalidTokenException bad) {
+                        cause = bad.getMessage();
+                        typed.error("invalid_token", null, null);
+                    }
+                }
+                case OAuthBearerExtensionsValidatorCallback _ -> {} // SASL extensions are ignored.
+                default -> throw new UnsupportedCallbackException(callback);
+            }
+        }
+    }
+}

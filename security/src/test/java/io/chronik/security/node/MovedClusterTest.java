@@ -1,0 +1,181 @@
+package io.chronik.security.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.Node;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The data directories of three nodes are started at other internal addresses.
+@Timeout(240)
+class MovedClusterTest {
+    private static final Duration SOON = Duration.ofSeconds(60);
+
+    private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
+    private final List<Node> running = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void stop() {
+        List<Thread> stopping = running.stream()
+                .map(node -> Thread.ofPlatform().start(node::close))
+                .toList();
+        running.clear();
+        await().atMost(SOON).until(() -> stopping.stream().noneMatch(Thread::isAlive));
+        assertThat(fatal).isEmpty();
+    }
+
+    @Test
+    void aRestoredClusterServesAndNeverConnectsToAnOldAddress() throws Exception {
+        // Given
+        List<Integer> ports = freePorts(6);
+        List<Integer> old = ports.subList(0, 3);
+        List<Integer> moved = ports.subList(3, 6);
+        start(old, 1, 2, 3);
+        createTopic("kept");
+        stop();
+        List<ServerSocketChannel> original = new ArrayList<>();
+        try {
+            for (int port : old) original.add(listenAt(port));
+
+            // When: node 3 is not restored at first, so its old address stays in the metadata over a restart
+            start(moved, 1, 2);
+            awaitRecorded(moved, 1, 2);
+            stop();
+            start(moved, 1, 2);
+            start(moved, 3);
+
+            // Then
+            createTopic("new");
+            assertThat(image().topicsById()).hasSize(2);
+            assertRegisteredAt(moved);
+            for (ServerSocketChannel listener : original)
+                assertThat(listener.accept()).isNull();
+        } finally {
+            for (ServerSocketChannel listener : original) listener.close();
+        }
+    }
+
+    @Test
+    void aNodeThatStaysElectsAControllerWithOneThatHasTakenAThirdNodesAddress() throws Exception {
+        // Given
+        List<Integer> old = freePorts(3);
+        start(old, 1, 2, 3);
+        stop();
+
+        // When
+        List<Integer> swapped = List.of(old.get(0), old.get(2), old.get(1));
+        start(swapped, 1, 2);
+        start(swapped, 3);
+
+        // Then
+        createTopic("new");
+        assertRegisteredAt(swapped);
+    }
+
+    /// Returns when all of `ids` serve.
+    private void start(List<Integer> ports, int... ids) {
+        List<CompletableFuture<Node>> starting = IntStream.of(ids)
+                .mapToObj(id -> CompletableFuture.supplyAsync(
+                        () -> Node.start(config(id, ports), fatal::add),
+                        task -> Thread.ofPlatform().daemon().start(task)))
+                .toList();
+        for (CompletableFuture<Node> node : starting)
+            running.add(node.orTimeout(SOON.toSeconds(), TimeUnit.SECONDS).join());
+    }
+
+    private NodeConfig config(int id, List<Integer> ports) {
+        String list = IntStream.rangeClosed(1, ports.size())
+                .mapToObj(node -> node + "@127.0.0.1:" + ports.get(node - 1))
+                .collect(Collectors.joining(","));
+        List<String> settings = List.of(
+                "node.id=" + id,
+                "log.dirs=" + directory.resolve("node-" + id),
+                "listeners=PLAINTEXT://127.0.0.1:0",
+                "chronik.internal.listener=127.0.0.1:" + ports.get(id - 1),
+                "chronik.http.listener=off",
+                "chronik.sentinel.enable=false",
+                "controlled.shutdown.enable=false",
+                "controller.quorum.voters=" + list);
+        return new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
+    }
+
+    private void createTopic(String name) throws Exception {
+        await().atMost(SOON)
+                .until(() -> image().nodes().values().stream()
+                                .filter(NodeImage::mayLead)
+                                .count()
+                        == 3);
+        String bootstrap = "127.0.0.1:" + running.getFirst().ports().get("PLAINTEXT");
+        try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrap))) {
+            admin.createTopics(List.of(new NewTopic(name, 1, (short) 3))).all().get();
+        }
+        await().atMost(SOON)
+                .until(() -> image().topicsById().values().stream()
+                        .anyMatch(topic -> topic.name().equals(name)));
+    }
+
+    private void awaitRecorded(List<Integer> ports, int... ids) {
+        for (int id : ids) {
+            Path properties = directory.resolve("node-" + id).resolve("node.properties");
+            await().atMost(SOON)
+                    .until(() ->
+                            Files.readAllLines(properties).contains("internal.address=127.0.0.1:" + ports.get(id - 1)));
+        }
+    }
+
+    private void assertRegisteredAt(List<Integer> ports) {
+        image().nodes()
+                .forEach((id, node) -> assertThat(node.endpoints())
+                        .extracting(NodeImage.Endpoint::port)
+                        .contains(ports.get(id - 1)));
+    }
+
+    private ClusterImage image() {
+        return running.getFirst().context().image();
+    }
+
+    private static ServerSocketChannel listenAt(int port) throws IOException {
+        ServerSocketChannel listener = ServerSocketChannel.open();
+        var _ = listener.configureBlocking(false);
+        return listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    private static List<Integer> freePorts(int count) throws IOException {
+        List<ServerSocket> held = new ArrayList<>();
+        for (int i = 0; i < count; i++) held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        List<Integer> ports = held.stream().map(ServerSocket::getLocalPort).toList();
+        for (ServerSocket socket : held) socket.close();
+        return ports;
+    }
+}

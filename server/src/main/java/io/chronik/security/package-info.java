@@ -1,4 +1,0 @@
-@NullMarked
-package io.chronik.security;
-
-import org.jspecify.annotations.NullMarked;
