@@ -9,11 +9,11 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Waits for the answers of the Kafka clients and words their errors.
+/// Waits for the futures of Kafka's clients, and turns their exceptions into one-line messages.
 public final class AdminResults {
     private AdminResults() {}
 
-    /// The answer, or a `Failure` that says in one line why there is none.
+    /// Returns the future's result, or throws a [Failure] with a one-line reason.
     public static <T> T await(Future<T> future) {
         try {
             return future.get();
@@ -26,18 +26,18 @@ public final class AdminResults {
         }
     }
 
-    /// The answer about one of several things that were asked for.
-    public static <K, V> V resultFor(K key, Map<K, V> answers) {
-        V answer = answers.get(key);
+    /// Returns one item's result from a response for several items.
+    public static <K, V> V resultFor(K key, Map<K, V> responses) {
+        V answer = responses.get(key);
         if (answer == null) {
             throw new Failure("the cluster's response has no result for " + key);
         }
         return answer;
     }
 
-    /// The error's name in the protocol and its message: `TOPIC_ALREADY_EXISTS: Topic 'a' already exists.`
+    /// Kafka's error name and the message, such as `TOPIC_ALREADY_EXISTS: Topic 'a' already exists.`
     public static String reason(Throwable error) {
-        // "Failed to create new KafkaAdminClient": why is in the cause.
+        // For "Failed to create new KafkaAdminClient", the reason is in the cause.
         if (error.getClass() == KafkaException.class && error.getCause() instanceof KafkaException cause) {
             return reason(cause);
         }
@@ -45,7 +45,7 @@ public final class AdminResults {
             return TlsFailure.reason(tls);
         }
         String message = String.valueOf(error.getMessage()).lines().findFirst().orElse("");
-        // "Failed to load SSL keystore": why, too.
+        // The same holds for "Failed to load SSL keystore".
         if (message.startsWith("Failed to load") && error.getCause() != null) {
             return message + ": " + reason(error.getCause());
         }

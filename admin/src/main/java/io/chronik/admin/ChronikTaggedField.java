@@ -15,10 +15,11 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/// What a Chronik node knows beyond Kafka's protocol travels as a tagged field: an empty one in a request asks for it,
-/// and the answer has it under the same tag. So it needs the rights of that request, and other brokers overlook it.
+/// Carries Chronik's extensions to the Kafka protocol in a tagged field. An empty field in a request asks for the
+/// extra data, and the response carries it under the same tag. The data is thus authorized like the request itself,
+/// and other brokers ignore the field.
 public final class ChronikTaggedField {
-    /// Far above the tags that Kafka gives to fields. Another format takes another tag.
+    /// Far above the tags that Kafka assigns. A change of the format needs a new tag.
     private static final int TAG = 30_040;
 
     private ChronikTaggedField() {}
@@ -42,21 +43,21 @@ public final class ChronikTaggedField {
         return read(request, _ -> true).isPresent();
     }
 
-    public static void put(Message message, Writing note) {
+    public static void put(Message message, Writing content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            note.to(new DataOutputStream(bytes));
+            content.to(new DataOutputStream(bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         message.unknownTaggedFields().add(new RawTaggedField(TAG, bytes.toByteArray()));
     }
 
-    public static <T> Optional<T> read(Message message, Reading<T> note) {
+    public static <T> Optional<T> read(Message message, Reading<T> content) {
         try {
             for (RawTaggedField field : message.unknownTaggedFields()) {
                 if (field.tag() == TAG)
-                    return Optional.of(note.from(new DataInputStream(new ByteArrayInputStream(field.data()))));
+                    return Optional.of(content.from(new DataInputStream(new ByteArrayInputStream(field.data()))));
             }
             return Optional.empty();
         } catch (IOException e) {

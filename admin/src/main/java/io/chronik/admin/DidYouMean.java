@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Offers the existing names that somebody probably meant: with a slip of the keyboard, in another case, with another
-/// separator, or only begun. Pure.
+/// Suggests existing names for one that does not exist. Tolerates typos, different case, different separators, and
+/// a name that is only a prefix. Pure.
 public final class DidYouMean {
     private static final int MOST = 3;
     private static final int SHORTEST_BEGINNING = 3;
@@ -17,7 +17,7 @@ public final class DidYouMean {
 
     private DidYouMean() {}
 
-    /// `; did you mean a, b or c?`, the nearest first; empty when nothing is near.
+    /// Returns `; did you mean a, b or c?` with the closest name first, or an empty string if none is close.
     public static String among(Collection<String> names, String written) {
         List<String> near = nearest(names, written);
         if (near.isEmpty()) {
@@ -40,7 +40,7 @@ public final class DidYouMean {
                 .toList();
     }
 
-    /// A third of the letters may differ, but never all of them.
+    /// Up to a third of the letters may differ, but never all of them.
     private static Optional<Near> near(String name, String written) {
         String plain = plain(name);
         int allowed = Math.min(Math.max(1, written.length() / 3), Math.min(written.length(), plain.length()) - 1);

@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A length of time as people write it: `90s`, `5m`, `1h`, `7d`.
+/// Parses and formats durations such as `90s`, `5m`, `1h` and `7d`.
 public final class DurationText {
     private static final Pattern PATTERN = Pattern.compile("([0-9]{1,9})(ms|s|m|h|d)");
 
     private DurationText() {}
 
-    /// Empty when `text` is none.
+    /// Empty if `text` is not a duration.
     public static Optional<Duration> parse(String text) {
         Matcher span = PATTERN.matcher(text);
         if (!span.matches()) {
@@ -28,7 +28,7 @@ public final class DurationText {
                 });
     }
 
-    /// Its two largest units, as in `2m13s` and `3h0m`.
+    /// Formats the two largest units, as in `2m13s` and `3h0m`.
     public static String text(Duration span) {
         if (span.toMinutes() == 0) {
             return span.toSeconds() + "s";

@@ -2,8 +2,8 @@ package io.chronik.admin;
 
 import org.jspecify.annotations.Nullable;
 
-/// What was asked cannot be done. The message is the one line that the person reads: what is wrong and, where
-/// it is not obvious, what to do.
+/// A failed operation. The message is the one line that the user sees: what failed and, unless it is obvious, what
+/// to do next.
 public final class Failure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The fields of a JSON object that a person wrote: strings as what they say, all else as it is written. What is wrong
-/// with one is a [Failure] that names it.
+/// The fields of a user-supplied JSON object. Strings are unescaped, and all other values are kept as JSON text. An
+/// invalid field causes a [Failure] that names it.
 public record JsonObject(Map<String, Optional<String>> fields) {
     public static final JsonObject EMPTY = new JsonObject(Map.of());
 
     private static final JsonFactory JSON = JsonFactories.create();
     private static final int MAX_FIELDS = 1_000;
 
-    /// Objects one after the other, or in an array.
+    /// Parses a sequence or an array of at most `most` objects.
     public static List<JsonObject> parseAll(String text, int most) {
         List<JsonObject> objects = new ArrayList<>();
         try (JsonParser json = JSON.createParser(text.toCharArray())) {
@@ -64,7 +64,7 @@ public record JsonObject(Map<String, Optional<String>> fields) {
         return new JsonObject(fields);
     }
 
-    /// Also when it is null.
+    /// Whether the field is present, even if its value is null.
     public boolean has(String name) {
         return fields.containsKey(name);
     }
@@ -85,7 +85,7 @@ public record JsonObject(Map<String, Optional<String>> fields) {
         });
     }
 
-    /// The first of `choices` when there is none.
+    /// The field's value, which must be one of `choices`. The first choice is the default.
     public String oneOf(String name, String... choices) {
         String text = find(name).orElse(choices[0]);
         if (!List.of(choices).contains(text))

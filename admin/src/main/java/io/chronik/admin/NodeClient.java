@@ -21,13 +21,13 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.jspecify.annotations.Nullable;
 
-/// Single requests to single nodes, for what Kafka's admin client cannot ask. One thread at a time.
+/// Sends individual requests to specific nodes, for what Kafka's admin client does not offer. Not thread-safe.
 public final class NodeClient implements AutoCloseable {
     private final Metrics metrics = new Metrics();
     private final NetworkClient client;
     private final int timeoutMs;
 
-    /// `properties` are those of an admin client. Connects to a node when that is first asked.
+    /// `properties` are admin client properties. A connection is opened on the first request to its node.
     public NodeClient(Map<String, Object> properties) {
         Map<String, Object> all = new HashMap<>(properties);
         all.put(AdminClientConfig.METADATA_RECOVERY_STRATEGY_CONFIG, "none");
@@ -54,13 +54,13 @@ public final class NodeClient implements AutoCloseable {
                 null);
     }
 
-    /// Asks once.
-    public <T extends AbstractResponse> T send(Node node, AbstractRequest.Builder<?> request, Class<T> answer) {
+    /// Sends the request and waits for the response. Does not retry.
+    public <T extends AbstractResponse> T send(Node node, AbstractRequest.Builder<?> request, Class<T> responseType) {
         try {
             if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeoutMs))
                 throw new IOException("connection timed out");
             var sent = client.newClientRequest(node.idString(), request, Time.SYSTEM.milliseconds(), true);
-            return answer.cast(
+            return responseType.cast(
                     NetworkClientUtils.sendAndReceive(client, sent, Time.SYSTEM).responseBody());
         } catch (IOException e) {
             client.close(node.idString());
@@ -70,11 +70,11 @@ public final class NodeClient implements AutoCloseable {
         }
     }
 
-    /// Throws what an answer's `errorCode` says `about` something, unless it is none.
-    public static void check(short errorCode, @Nullable String message, Object about) {
+    /// Throws a [Failure] about `subject` unless `errorCode` is NONE.
+    public static void check(short errorCode, @Nullable String message, Object subject) {
         if (errorCode == Errors.NONE.code()) return;
         ApiException error = Errors.forCode(errorCode).exception(message);
-        throw new Failure(about + ": " + AdminResults.reason(error), error);
+        throw new Failure(subject + ": " + AdminResults.reason(error), error);
     }
 
     @Override

@@ -19,33 +19,32 @@ import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
-/// Says what a command was told and the cluster does not have, the same way in every command, and offers the names that
-/// were probably meant.
+/// Builds the "does not exist" messages of all commands, with suggestions of similar names.
 public final class NotFound {
-    /// What people call by a name.
+    /// The kinds of named objects. The constants appear in table headings and JSON field names.
     public enum Kind {
         topic,
         group,
         transaction,
         user,
-        /// Has no name but what it says.
+        /// An ACL, which has no name and is identified by its contents.
         rule
     }
 
-    /// The offer is worth a short wait, no more.
-    private static final long PATIENCE_SECONDS = 3;
+    /// Suggestions are only worth a short wait.
+    private static final long TIMEOUT_SECONDS = 3;
 
     private NotFound() {}
 
-    /// Why nothing came of what was asked about `name`: a line that names it.
-    public static String reason(Admin admin, Kind noun, String name, Throwable error) {
-        return isNotFound(noun, error)
-                ? missing(noun, name, existing(admin, noun))
-                : (noun == Kind.rule ? "ACL" : noun) + " " + name + ": " + AdminResults.reason(error);
+    /// A one-line message about why the request for `name` failed.
+    public static String reason(Admin admin, Kind kind, String name, Throwable error) {
+        return isNotFound(kind, error)
+                ? missing(kind, name, existing(admin, kind))
+                : (kind == Kind.rule ? "ACL" : kind) + " " + name + ": " + AdminResults.reason(error);
     }
 
-    public static boolean isNotFound(Kind noun, Throwable error) {
-        return switch (noun) {
+    public static boolean isNotFound(Kind kind, Throwable error) {
+        return switch (kind) {
             case topic -> error instanceof UnknownTopicOrPartitionException;
             case group -> error instanceof GroupIdNotFoundException;
             case transaction -> error instanceof TransactionalIdNotFoundException;
@@ -54,12 +53,13 @@ public final class NotFound {
         };
     }
 
-    /// As `reason`, to be thrown.
-    public static Failure failure(Admin admin, Kind noun, String name, Throwable error) {
-        return new Failure(reason(admin, noun, name, error), error);
+    /// Wraps [#reason] in an exception.
+    public static Failure failure(Admin admin, Kind kind, String name, Throwable error) {
+        return new Failure(reason(admin, kind, name, error), error);
     }
 
-    /// Whether the cluster has answered: then other things that were asked for may be well.
+    /// Whether the cluster responded with an error. Unlike after a timeout, other items of the request may have
+    /// succeeded.
     public static boolean isErrorResponse(@Nullable Throwable error) {
         return error instanceof ApiException && !(error instanceof org.apache.kafka.common.errors.TimeoutException);
     }
@@ -69,41 +69,44 @@ public final class NotFound {
         return new Failure("node " + id + " does not exist; the cluster's nodes are " + ids);
     }
 
-    static String missing(Kind noun, String name, Collection<String> existing) {
-        String offer = DidYouMean.among(existing, name);
-        return noun + " " + name + " does not exist"
-                + (offer.isEmpty() ? "; run `chronik " + command(noun) + " list` to see the existing ones" : offer);
+    static String missing(Kind kind, String name, Collection<String> existing) {
+        String suggestion = DidYouMean.among(existing, name);
+        return kind + " " + name + " does not exist"
+                + (suggestion.isEmpty()
+                        ? "; run `chronik " + command(kind) + " list` to see the existing ones"
+                        : suggestion);
     }
 
-    private static String command(Kind noun) {
-        return switch (noun) {
-            case topic, group, transaction -> noun.name();
+    private static String command(Kind kind) {
+        return switch (kind) {
+            case topic, group, transaction -> kind.name();
             case user -> "security user";
             case rule -> "security acl";
         };
     }
 
-    /// Internal topics too: whoever looks for one may err as well. Nothing when the cluster does not say.
-    private static Collection<String> existing(Admin admin, Kind noun) {
-        return switch (noun) {
+    /// The names to suggest from, including internal topics. Empty if the cluster does not provide them in time.
+    private static Collection<String> existing(Admin admin, Kind kind) {
+        return switch (kind) {
             case topic ->
-                ask(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+                awaitNames(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                        .names());
             case group ->
-                ask(admin.listGroups().all()).stream()
+                awaitNames(admin.listGroups().all()).stream()
                         .map(GroupListing::groupId)
                         .toList();
             case transaction ->
-                ask(admin.listTransactions().all()).stream()
+                awaitNames(admin.listTransactions().all()).stream()
                         .map(TransactionListing::transactionalId)
                         .toList();
-            case user -> ask(admin.describeUserScramCredentials().users());
+            case user -> awaitNames(admin.describeUserScramCredentials().users());
             case rule -> List.of();
         };
     }
 
-    private static <T> Collection<T> ask(KafkaFuture<? extends Collection<T>> answer) {
+    private static <T> Collection<T> awaitNames(KafkaFuture<? extends Collection<T>> answer) {
         try {
-            return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return List.of();
         } catch (InterruptedException e) {

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
-/// Turns a `StartPoint` into offsets by asking the partitions' leaders.
+/// Looks up offsets with ListOffsets requests, and resolves a [StartPoint] to offsets.
 public final class Offsets {
     private final Admin admin;
     private final ListOffsetsOptions options;
@@ -27,25 +27,25 @@ public final class Offsets {
 
     /// The first offset that exists, per partition.
     public Map<TopicPartition, Long> starts(Collection<TopicPartition> partitions) {
-        return ask(partitions, OffsetSpec.earliest());
+        return lookUp(partitions, OffsetSpec.earliest());
     }
 
-    /// The end of what a consumer of the isolation level sees, exclusive, per partition.
+    /// The exclusive end offset of each partition, for the isolation level.
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
-        return ask(partitions, OffsetSpec.latest());
+        return lookUp(partitions, OffsetSpec.latest());
     }
 
-    /// As `starts`, without the partitions that nobody answers for, such as those of deleted topics.
+    /// Like [#starts], but omits partitions whose lookup fails, such as those of deleted topics.
     public Map<TopicPartition, Long> startsOfExisting(Collection<TopicPartition> partitions) {
-        return askEach(existing(partitions), OffsetSpec.earliest());
+        return lookUpEach(existing(partitions), OffsetSpec.earliest());
     }
 
-    /// As `ends`, without the partitions that nobody answers for.
+    /// Like [#ends], but omits partitions whose lookup fails.
     public Map<TopicPartition, Long> endsOfExisting(Collection<TopicPartition> partitions) {
-        return askEach(existing(partitions), OffsetSpec.latest());
+        return lookUpEach(existing(partitions), OffsetSpec.latest());
     }
 
-    /// Where to start reading, within what exists: an offset below or above moves to the nearest end.
+    /// Resolves `point` in each partition. An offset outside the log moves to the nearer end.
     public Map<TopicPartition, Long> of(StartPoint point, Collection<TopicPartition> partitions) {
         return switch (point) {
             case StartPoint.Start() -> starts(partitions);
@@ -56,7 +56,7 @@ public final class Offsets {
         };
     }
 
-    /// `wanted` gives the offset from a partition's end.
+    /// `wanted` computes the offset from a partition's end offset.
     private Map<TopicPartition, Long> clamp(Collection<TopicPartition> partitions, Function<Long, Long> wanted) {
         Map<TopicPartition, Long> ends = ends(partitions);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>(starts(partitions));
@@ -67,20 +67,20 @@ public final class Offsets {
         return offsets;
     }
 
-    /// No record is that young: the end.
+    /// Uses the end offset for a partition with no record at or after the timestamp.
     private Map<TopicPartition, Long> since(long timestampMs, Collection<TopicPartition> partitions) {
-        Map<TopicPartition, Long> offsets = ask(partitions, OffsetSpec.forTimestamp(timestampMs));
+        Map<TopicPartition, Long> offsets = lookUp(partitions, OffsetSpec.forTimestamp(timestampMs));
         Map<TopicPartition, Long> ends = ends(partitions);
         offsets.replaceAll((partition, offset) -> offset < 0 ? ends.getOrDefault(partition, 0L) : offset);
         return offsets;
     }
 
-    private Map<TopicPartition, Long> ask(Collection<TopicPartition> partitions, OffsetSpec spec) {
-        Map<TopicPartition, ListOffsetsResultInfo> answers = AdminResults.await(
+    private Map<TopicPartition, Long> lookUp(Collection<TopicPartition> partitions, OffsetSpec spec) {
+        Map<TopicPartition, ListOffsetsResultInfo> responses = AdminResults.await(
                 admin.listOffsets(request(partitions, spec), options).all());
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         partitions.forEach(partition -> {
-            ListOffsetsResultInfo info = answers.get(partition);
+            ListOffsetsResultInfo info = responses.get(partition);
             if (info != null) {
                 offsets.put(partition, info.offset());
             }
@@ -88,23 +88,23 @@ public final class Offsets {
         return offsets;
     }
 
-    /// The client would wait for a missing topic until its time-out.
+    /// Filters out missing topics, for which the client would retry until its timeout.
     private List<TopicPartition> existing(Collection<TopicPartition> partitions) {
         var topics = AdminResults.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         return partitions.stream().filter(p -> topics.contains(p.topic())).toList();
     }
 
-    private Map<TopicPartition, Long> askEach(List<TopicPartition> partitions, OffsetSpec spec) {
-        ListOffsetsResult answers = admin.listOffsets(request(partitions, spec), options);
+    private Map<TopicPartition, Long> lookUpEach(List<TopicPartition> partitions, OffsetSpec spec) {
+        ListOffsetsResult responses = admin.listOffsets(request(partitions, spec), options);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {
             try {
                 offsets.put(
                         partition,
-                        AdminResults.await(answers.partitionResult(partition)).offset());
+                        AdminResults.await(responses.partitionResult(partition)).offset());
             } catch (Failure e) {
-                // Left out: the caller shows the rest.
+                // Omit this partition, so that the caller can show the others.
             }
         }
         return offsets;

@@ -11,21 +11,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A place in a partition as people write it: `start`, `end`, `42`, `-10`, `@2026-11-23T10:00:00Z`.
+/// A position in a partition, as users write it: `start`, `end`, `42`, `-10` or `@2026-11-23T10:00:00Z`.
 public sealed interface StartPoint {
     /// What `parse` understands, for help texts.
     String SYNTAX = "start|end|OFFSET|-N|@timestamp";
 
-    /// The zone behind a time of day.
+    /// Matches a time zone after the time of day.
     Pattern ZONE = Pattern.compile("T.*(Z|[+-][0-9:]+)$");
 
     /// The first offset that still exists.
     record Start() implements StartPoint {}
 
-    /// Behind the last record: only what comes later.
+    /// After the last record.
     record End() implements StartPoint {}
 
-    /// This very offset.
+    /// An exact offset.
     record At(long offset) implements StartPoint {}
 
     /// `count` offsets before the end.
@@ -34,7 +34,8 @@ public sealed interface StartPoint {
     /// The first record with this time or a later one, in milliseconds since 1970.
     record Since(long timestampMs) implements StartPoint {}
 
-    /// Throws `IllegalArgumentException` with a message for people. `now` is what `@-1h` counts from.
+    /// Throws `IllegalArgumentException` with a message for the user. Relative times such as `@-1h` count from
+    /// `now`.
     static StartPoint parse(String text, Instant now) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "start", "beginning", "earliest", "oldest" -> new Start();

@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.jspecify.annotations.Nullable;
 
-/// Words for a TLS handshake that failed. What the Java runtime says of it is for those who know its sources. Pure.
+/// Explains a failed TLS handshake in terms that a user can act on, which the JDK's messages do not. Pure.
 final class TlsFailure {
     private static final String ALERT = "received fatal alert: ";
 
@@ -30,7 +30,7 @@ final class TlsFailure {
         return "TLS handshake failed: " + detail;
     }
 
-    /// What the other side said (RFC 8446, 6.2).
+    /// Explains an alert from the node (RFC 8446, section 6.2).
     private static String alert(String name) {
         return switch (name) {
             case "certificate_required", "bad_certificate" ->

@@ -1,5 +1,9 @@
-/// What is asked of a cluster, by Kafka's protocol, and what the answers mean. The command line prints it, the console
-/// serves it. Everything blocks; what fails is a [Failure] with one line for a person.
+/// The administrative client that the CLI and the console share. It queries and changes a cluster over the Kafka
+/// protocol and interprets the results, but does not present them. It relies on Kafka's admin client, and on
+/// [NodeClient] for requests that the admin client lacks.
+///
+/// All calls block. Errors are thrown as a [Failure] with a one-line message for the user. Start reading at
+/// [AdminResults], then at the subpackage for your subject.
 @NullMarked
 package io.chronik.admin;
 

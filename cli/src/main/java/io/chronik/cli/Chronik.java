@@ -18,12 +18,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
-/// The `chronik` command. Exit codes: 0 done, 1 failed, 2 the command line makes no sense.
+/// The entry point of the `chronik` command. Exits with 0 on success, 1 on failure and 2 on a usage error.
 ///
-/// It has no annotations, so that a node starts without any: see `StartCommand`.
+/// The root command is built without annotations, so that starting a node loads no annotation classes (see
+/// `StartCommand`). [Commands] lists the subcommands.
 public final class Chronik implements Callable<Integer> {
     private static final int WIDEST_HELP = 100;
-    /// picocli takes no less.
+    /// The smallest width that picocli accepts.
     private static final int NARROWEST_HELP = 55;
 
     private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
@@ -59,7 +60,8 @@ public final class Chronik implements Callable<Integer> {
         if (exitCode != 0 || !StartupOptimizations.endsWithThisThread()) System.exit(exitCode);
     }
 
-    /// Help is our own text and may be bold on a terminal; all else goes through writers that obey nobody.
+    /// Help is trusted text and may use bold on a terminal. All other output goes through writers that escape
+    /// control characters.
     private static int run(ParseResult parsed) {
         boolean help = parsed.asCommandLineList().stream()
                 .anyMatch(command -> command.isUsageHelpRequested()
@@ -74,8 +76,8 @@ public final class Chronik implements Callable<Integer> {
         return exitCode;
     }
 
-    /// The command line that `args` need: making a command's model costs start-up time, so only the command that is
-    /// named is made, and all of them when none is.
+    /// Builds the picocli model for `args`. Building a command's model costs start time, so this builds only the
+    /// command that `args` name, or all commands if they name none.
     public static CommandLine commandLine(String... args) {
         Map<String, Supplier<Object>> commands = Commands.all();
         CommandLine line = new CommandLine(new Chronik().spec);
@@ -115,14 +117,15 @@ public final class Chronik implements Callable<Integer> {
         return CommandLine.ExitCode.USAGE;
     }
 
-    /// As wide as the terminal, which the launcher tells, within what reads well.
+    /// The terminal's width, which the launcher passes in `COLUMNS`, limited to a readable range.
     static int helpWidth(@Nullable String columns) {
         return columns == null || !columns.matches("[0-9]{1,4}")
                 ? WIDEST_HELP
                 : Math.clamp(Integer.parseInt(columns), NARROWEST_HELP, WIDEST_HELP);
     }
 
-    /// Sets the process up for what `args` ask. A command with `--debug` takes no short cuts, and has a log.
+    /// Applies the [StartupOptimizations] that suit `args`. A command with `--debug` gets none, so that it has a
+    /// log.
     public static void prepare(String[] args) {
         List<String> given = Arrays.asList(args);
         if (!given.isEmpty() && given.getFirst().equals("start")) StartupOptimizations.ofNode();

@@ -18,8 +18,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// One line on stderr for whatever went wrong: `chronik: what`. Exit code 1 for a failure, 2 for a usage error. A stack
-/// trace only with `--debug`.
+/// Reports an error as one line on standard error, `chronik: MESSAGE`. Returns exit code 1 for a failure and 2 for
+/// a usage error. Prints a stack trace only with `--debug`.
 final class ErrorReporter implements IExecutionExceptionHandler, IParameterExceptionHandler {
     @Override
     public int handleExecutionException(Exception error, CommandLine command, ParseResult parsed) {
@@ -67,7 +67,7 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
         return String.valueOf(error.getMessage()).lines().findFirst().orElse("");
     }
 
-    /// An option, a command, or one argument too many.
+    /// Describes an unknown option, an unknown command or an extra argument.
     private static String unknown(String written, CommandSpec spec) {
         if (written.startsWith("-")) {
             String name = written.replaceFirst("=.*", "");

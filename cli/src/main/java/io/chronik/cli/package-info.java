@@ -1,7 +1,10 @@
-/// The `chronik` command: what a person types. `Chronik` is the entry point; each package below holds the commands of
-/// one noun (`topic`, `group`, …). All that talk to a cluster do so in Kafka's protocol, so that they work against any
-/// Kafka; `node`, `dev`, `segment` and `metadata` are about Chronik itself. Whatever is printed goes through
-/// `output.Terminal`. Start reading at `Chronik`, then `client.ClientCommand`.
+/// The `chronik` command. [Chronik] is the entry point, and [Commands] lists the commands. Each subpackage holds
+/// one family of commands, such as `topic` or `group`, except for `client` and `output`, which they share, and
+/// `aot`.
+///
+/// Commands that connect to a cluster use the Kafka protocol, through the `admin` module, so most of them also work
+/// with Apache Kafka. Start reading at [Chronik], then `client.ClientCommand`. `topic.TopicDelete` is a short
+/// example of a command.
 @NullMarked
 package io.chronik.cli;
 

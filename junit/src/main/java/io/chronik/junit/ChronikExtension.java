@@ -13,14 +13,15 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// A real node for the tests of a class. Each test finds the declared topics, empty, and no faults.
+/// A JUnit extension that runs a real node for a test class. Each test starts with the declared topics, empty, and
+/// with no injected faults.
 ///
 /// ```java
 /// @RegisterExtension
 /// static final ChronikExtension kafka = new ChronikExtension().topic("orders", 3);
 /// ```
 ///
-/// Classes may run at the same time, each with a node of its own; the tests of one class may not.
+/// Test classes can run in parallel, each with its own node. The tests of one class cannot.
 public final class ChronikExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private static final String SPRING = "spring.kafka.bootstrap-servers";
@@ -29,7 +30,7 @@ public final class ChronikExtension
     private final Map<String, String> settings = new HashMap<>();
     private @Nullable TestNode node;
 
-    /// The class, nested ones and the test that are running.
+    /// The number of active scopes: the test class, nested classes and the running test.
     private int users;
 
     private boolean isUsed;
@@ -38,57 +39,57 @@ public final class ChronikExtension
         return topic(name, partitions, Map.of());
     }
 
-    /// `configs` have Kafka's names, such as `cleanup.policy`.
+    /// Declares a topic. `configs` use Kafka's names, such as `cleanup.policy`.
     public synchronized ChronikExtension topic(String name, int partitions, Map<String, String> configs) {
         requireNotStarted();
         topics.add(new Hosted.DeclaredTopic(name, partitions, Map.copyOf(configs)));
         return this;
     }
 
-    /// A setting of the node, such as `auto.create.topics.enable`.
+    /// Sets a broker setting, such as `auto.create.topics.enable`.
     public synchronized ChronikExtension set(String name, String value) {
         requireNotStarted();
         settings.put(name, value);
         return this;
     }
 
-    /// For `bootstrap.servers`. It is the system property `spring.kafka.bootstrap-servers`, too.
+    /// The value for `bootstrap.servers`. It is also set as the system property `spring.kafka.bootstrap-servers`.
     public String bootstrapServers() {
         return node().address();
     }
 
-    /// Every answer to a producer or to a fetch comes so much later. The records are written at once.
+    /// Delays every Produce and Fetch response by `delay`. Records are still written immediately.
     public void slow(Duration delay) {
         node().hosted().slow(delay);
     }
 
-    /// The next produce `requests` are refused with NOT_ENOUGH_REPLICAS, after which a producer tries again.
+    /// Rejects the next `requests` Produce requests with NOT_ENOUGH_REPLICAS, which producers retry.
     public void refuse(int requests) {
         refuse(requests, "NOT_ENOUGH_REPLICAS");
     }
 
-    /// The same with another `error` of Kafka's protocol, such as `TOPIC_AUTHORIZATION_FAILED`.
+    /// Rejects the next `requests` Produce requests with a Kafka error, such as `TOPIC_AUTHORIZATION_FAILED`.
     public void refuse(int requests, String error) {
         node().hosted().refuse(requests, error);
     }
 
-    /// Clients are told that the partition has no leader, as during an election.
+    /// Reports to clients that the partition has no leader, as during a leader election.
     public void loseLeadership(String topic, int partition) {
         node().hosted().loseLeadership(topic, partition);
     }
 
-    /// The node is away; its data stays.
+    /// Stops the node and keeps its data.
     public void stop() {
         node().hosted().stop();
     }
 
-    /// All connections end, and the node comes back at its address with its data.
+    /// Closes all connections, and restarts the node at the same address with its data.
     public void restart() {
         stop();
         node().start();
     }
 
-    /// Ends all faults, a stop too.
+    /// Removes all injected faults, and starts the node if it is stopped.
     public void heal() {
         node().hosted().heal();
         node().start();

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Nodes that no class of tests has now. A later class with the same settings gets the same node at the same address,
-/// which is what an application context that Spring has kept still talks to.
+/// The pool of nodes that no test class is using. A later class with the same settings gets the same node at the
+/// same address, so that an application context that Spring has cached stays connected to it.
 final class IdleNodes {
     private static final Map<Map<String, String>, ArrayDeque<TestNode>> BY_SETTINGS = new HashMap<>();
 

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Loads the node and its libraries, which travel inside this jar. The tests see none of them, so they may have any
-/// version of kafka-clients, Netty, Jackson or Logback.
+/// Loads the node and its libraries from the jars bundled inside this one. They are hidden from the tests, which
+/// can therefore use any version of kafka-clients, Netty, Jackson or Logback.
 final class NodeLoader extends URLClassLoader {
     private static final String LIBRARIES = "chronik-node";
     private static @Nullable NodeLoader shared;
@@ -23,7 +23,7 @@ final class NodeLoader extends URLClassLoader {
         super("chronik", jars, ClassLoader.getPlatformClassLoader());
     }
 
-    /// One that is not started.
+    /// Creates a node without starting it.
     static synchronized Hosted node() {
         try {
             if (shared == null) shared = new NodeLoader(unpacked());
@@ -50,7 +50,8 @@ final class NodeLoader extends URLClassLoader {
         return jars.toArray(URL[]::new);
     }
 
-    /// Libraries look for their parts in the loader of the thread, and so do the threads that they start.
+    /// Each call runs with this loader as the context class loader, because libraries use that to find their
+    /// classes, and so do the threads that they start.
     private Hosted make() throws ReflectiveOperationException {
         Object node =
                 loadClass("io.chronik.junit.hosted.HostedNode").getConstructor().newInstance();

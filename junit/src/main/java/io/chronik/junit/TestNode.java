@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// One node with its directory, from the first test that needs it to the end of all.
+/// One node and its temporary directory, from the first test that needs it until the JVM exits.
 final class TestNode implements AutoCloseable {
     private final Map<String, String> settings;
     private final Hosted hosted = NodeLoader.node();
@@ -39,7 +39,7 @@ final class TestNode implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    /// Does nothing while it runs.
+    /// Does nothing if the node is running.
     void start() {
         hosted.start(directory, settings);
     }

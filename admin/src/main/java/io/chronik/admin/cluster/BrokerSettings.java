@@ -9,11 +9,11 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// The settings of nodes, as the cluster says and takes them.
+/// Reads and changes broker settings.
 public final class BrokerSettings {
     private BrokerSettings() {}
 
-    /// What counts on `node`, which must be alive; without those that have no value.
+    /// The effective settings of a running node, without those that have no value.
     public static Map<String, String> of(Admin admin, int node) {
         ConfigResource resource = resource(Integer.toString(node));
         return AdminResults.resultFor(
@@ -26,7 +26,7 @@ public final class BrokerSettings {
                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
 
-    /// The request goes to the node itself: it must be alive.
+    /// The request goes to the node itself, so it must be running.
     public static void set(Admin admin, int node, String name, String value) {
         set(admin, resource(Integer.toString(node)), name, value);
     }

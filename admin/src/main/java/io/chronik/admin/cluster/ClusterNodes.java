@@ -12,7 +12,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
-/// All registered nodes in the order of their ids, fenced ones too, and who controls them: null while nobody does.
+/// All registered nodes, including fenced ones, sorted by ID. `controller` is null while none is elected.
 public record ClusterNodes(String clusterId, @Nullable Integer controller, List<Node> nodes) {
     public static ClusterNodes of(Admin admin) {
         DescribeClusterResult answer = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
@@ -28,7 +28,7 @@ public record ClusterNodes(String clusterId, @Nullable Integer controller, List<
                         .toList());
     }
 
-    /// Whether the cluster is too old to speak of fenced nodes.
+    /// Whether the cluster is too old to report fenced nodes.
     private static boolean isUnsupported(DescribeClusterResult answer) {
         try {
             var _ = answer.clusterId().get();
@@ -41,7 +41,8 @@ public record ClusterNodes(String clusterId, @Nullable Integer controller, List<
         }
     }
 
-    /// The node to ask for what is the same on all: the controller, which is never one that has just come.
+    /// The node to query for cluster-wide state. Prefers the controller, which is never a node that has only just
+    /// joined.
     public Node preferredNode() {
         return active().stream()
                 .filter(node -> Integer.valueOf(node.id()).equals(controller))

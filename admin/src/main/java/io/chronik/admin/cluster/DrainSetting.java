@@ -16,14 +16,14 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// The wish that a node shall hold nothing. Kafka has no request for it, so it is a setting of the node: visible to
-/// every tool, kept over restarts, and carried out by the controller.
+/// The broker setting `chronik.node.drain`, which asks the controller to move all replicas off a node. Kafka has no
+/// request for this. As a setting, it is visible to every tool and survives restarts.
 public final class DrainSetting {
     private static final String SETTING = "chronik.node.drain";
 
     private DrainSetting() {}
 
-    /// Those of `nodes` that are to be drained. A node that does not answer counts as not draining.
+    /// The `nodes` that are being drained. A node that does not respond counts as not draining.
     public static Set<Integer> among(Admin admin, Collection<Integer> nodes) {
         Set<Integer> draining = new HashSet<>();
         if (nodes.isEmpty()) {
@@ -31,9 +31,9 @@ public final class DrainSetting {
         }
         List<ConfigResource> resources =
                 nodes.stream().map(DrainSetting::resource).toList();
-        Map<ConfigResource, KafkaFuture<Config>> answers =
+        Map<ConfigResource, KafkaFuture<Config>> responses =
                 admin.describeConfigs(resources).values();
-        answers.forEach((resource, answer) -> {
+        responses.forEach((resource, answer) -> {
             if (isOn(answer)) {
                 draining.add(Integer.valueOf(resource.name()));
             }
@@ -62,7 +62,7 @@ public final class DrainSetting {
         set(admin, node, false);
     }
 
-    /// The request goes to the node itself: it must be alive.
+    /// The request goes to the node itself, so it must be running.
     public static void set(Admin admin, int node, boolean on) {
         AlterConfigOp change = new AlterConfigOp(
                 new ConfigEntry(SETTING, on ? "true" : ""),

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.Node;
 
-/// How a cluster is. `problems` is empty when healthy: everything is served. With `warnings` it is, but with less
-/// in reserve. `status` is `healthy`, `degraded` or `unhealthy`.
+/// A cluster's health. `status` is `unhealthy` if there are `problems`, which mean that something is unavailable.
+/// It is `degraded` if there are only `warnings`, which mean less redundancy or headroom, and `healthy` otherwise.
 public record Health(
         String status,
         boolean healthy,

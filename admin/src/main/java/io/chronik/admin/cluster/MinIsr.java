@@ -9,7 +9,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// How many replicas in sync acks=all needs.
+/// Looks up the number of in-sync replicas (ISR) that acks=all requires.
 public final class MinIsr {
     private MinIsr() {}
 

@@ -16,13 +16,14 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/// What it takes that a node holds nothing. Pure.
+/// The reassignments that drain a node. Pure.
 ///
-/// - `moves`: the new replicas of each partition that another node can take, the new one in the place of the old.
-/// - `shrinks`: partitions that every other node has already: they only lose the replica.
+/// - `moves`: the new replica list of each partition that another node can take. The new replica takes the old
+///   one's position.
+/// - `shrinks`: partitions that every other node already hosts. They can only lose the replica.
 ///
-/// Between two nodes that can take a replica, the one decides whose rack has none of the partition yet, then the one
-/// that holds less, then the smaller id.
+/// The target of a move is a node whose rack has no replica of the partition yet, if possible. Ties go to the node
+/// with fewer replicas, and then to the lower ID.
 public record MovePlan(
         int node,
         Map<TopicPartition, List<Integer>> moves,
@@ -74,8 +75,8 @@ public record MovePlan(
         }
     }
 
-    /// Topics that would have fewer replicas in sync than acks=all needs, or none at all, without the node. One with
-    /// fewer replicas left than it wants in sync has to be content with those, as the cluster sees it too.
+    /// The topics that would have too few in-sync replicas for acks=all, or none, without the node. As on a node,
+    /// `min.insync.replicas` is capped at the number of remaining replicas.
     public List<String> topicsBelowMinIsr(ToIntFunction<String> minInSync) {
         return shrinks.entrySet().stream()
                 .filter(shrink -> {

@@ -14,7 +14,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// Takes all replicas away from one node, and looks how far that is.
+/// Moves all replicas off one node, and reports the progress.
 public final class NodeDrainer {
     private final Admin admin;
     private final int node;
@@ -25,7 +25,7 @@ public final class NodeDrainer {
         this.node = node;
     }
 
-    /// The node as the cluster knows it.
+    /// The registered node with this ID. Fails if there is none.
     public static Node registered(ClusterNodes members, int id) {
         return members.nodes().stream()
                 .filter(node -> node.id() == id)
@@ -33,7 +33,7 @@ public final class NodeDrainer {
                 .orElseThrow(() -> NotFound.node(id, members.nodes()));
     }
 
-    /// What has to happen: other nodes that are to be drained get nothing.
+    /// Plans the moves. Other nodes that are being drained receive no replicas.
     public MovePlan plan(ClusterNodes members) {
         Collection<Integer> draining = DrainSetting.among(admin, ReplicaCounts.ids(members.active()));
         List<Node> targets = members.active().stream()
@@ -42,9 +42,9 @@ public final class NodeDrainer {
         return MovePlan.away(node, Topics.all(admin), targets);
     }
 
-    /// Starts it. The controller moves the replicas of a node that lives, step by step; for one that does not (the
-    /// setting would have to go through it) every move is asked for here. Partitions that can't move lose
-    /// the replica only if `shrink`.
+    /// Starts the drain. For a running node, this sets [DrainSetting], and the controller moves the replicas
+    /// gradually. A node that is down cannot accept the setting, so each reassignment is requested here. Partitions
+    /// that cannot move lose their replica on the node only if `shrink` is set.
     public void start(MovePlan plan, boolean alive, boolean shrink) {
         if (alive) {
             DrainSetting.set(admin, node, true);
@@ -65,7 +65,7 @@ public final class NodeDrainer {
         AdminResults.await(admin.alterPartitionReassignments(request).all());
     }
 
-    /// How far it is, for people; null when no more than `staying` replicas are left.
+    /// A progress line for the user, or null once at most `staying` replicas are left.
     @Nullable
     public String progress(int staying) {
         int left = 0;

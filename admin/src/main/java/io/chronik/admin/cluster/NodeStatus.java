@@ -8,7 +8,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.jspecify.annotations.Nullable;
 
-/// A node, and what it holds. `state` is `active`, `draining` or `fenced`; `quorum` is its role there.
+/// A node and its replica counts. `state` is `active`, `draining` or `fenced`. `quorum` is its role in the metadata
+/// quorum.
 public record NodeStatus(
         int id,
         String host,

@@ -20,7 +20,8 @@ public final class NodeWarnings {
 
     private NodeWarnings() {}
 
-    /// Each once. A node adds none when it is not Chronik, does not answer in time, or denies DESCRIBE_CONFIGS.
+    /// The distinct warnings of all active nodes. Skips a node that is not Chronik, times out, or denies
+    /// DESCRIBE_CONFIGS.
     public static List<String> of(Admin admin, ClusterNodes members) {
         List<ConfigResource> nodes = members.active().stream()
                 .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))

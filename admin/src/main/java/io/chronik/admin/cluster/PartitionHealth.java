@@ -10,11 +10,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/// How well the cluster's partitions are, internal topics included. The lists name partitions as `topic-0`.
+/// The health of all partitions, including those of internal topics. The lists name partitions like `topic-0`.
 ///
-/// - `leaderless`: nobody serves it (offline).
-/// - `underReplicated`: a replica is not in sync.
-/// - `underMinInSync`: fewer in sync than acks=all asks for, so acks=all is refused.
+/// - `leaderless`: the partition is offline.
+/// - `underReplicated`: a replica is not in the ISR (in-sync replicas).
+/// - `underMinInSync`: the ISR is smaller than `min.insync.replicas`, so acks=all writes are rejected.
 public record PartitionHealth(
         int topics,
         int partitions,
@@ -32,7 +32,7 @@ public record PartitionHealth(
         return of(topics, topic -> minInSync.getOrDefault(topic, 1));
     }
 
-    /// `minInSync` gives a topic's min.insync.replicas; it is asked about under-replicated topics only.
+    /// `minInSync` returns a topic's min.insync.replicas. It is called only for under-replicated topics.
     public static PartitionHealth of(Collection<TopicDescription> topics, ToIntFunction<String> minInSync) {
         List<String> leaderless = new ArrayList<>();
         List<String> underReplicated = new ArrayList<>();
@@ -47,7 +47,7 @@ public record PartitionHealth(
                 }
                 if (isUnderReplicated(partition)) {
                     underReplicated.add(name);
-                    // Of a topic with fewer replicas than it wants in sync, all are wanted.
+                    // min.insync.replicas is capped at the replication factor.
                     int wanted = Math.min(
                             minInSync.applyAsInt(topic.name()),
                             partition.replicas().size());

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The metadata quorum as its leader sees it. `highWatermark` is how far the log is committed.
 public record Quorum(int leader, long epoch, long highWatermark, List<Replica> voters, List<Replica> observers) {
-    /// One copy of the metadata log. `lag` counts entries behind the leader's end; `lastCaughtUpMs` is when the replica
-    /// last had all of the log, as the leader's clock saw it.
+    /// One replica of the metadata log. `lag` is the number of entries that it is behind the leader.
+    /// `lastCaughtUpMs` is when it last had the whole log, by the leader's clock.
     public record Replica(
             int id,
             String directoryId,
@@ -23,7 +23,7 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
             long lag,
             @Nullable Long lastCaughtUpMs) {}
 
-    /// Empty for a cluster whose nodes cannot say.
+    /// Empty if the cluster does not support DescribeQuorum.
     public static Optional<Quorum> of(Admin admin) {
         try {
             return Optional.of(of(admin.describeMetadataQuorum().quorumInfo().get()));
@@ -68,7 +68,7 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
         return timestamp.isPresent() && timestamp.getAsLong() >= 0 ? timestamp.getAsLong() : null;
     }
 
-    /// `leader`, `voter`, `observer`, or `-` for a node that has no copy of the log that the leader knows of.
+    /// `leader`, `voter`, `observer`, or `-` if the leader knows of no replica on the node.
     public String roleOf(int node) {
         if (node == leader) {
             return "leader";

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/// How much each node holds: replicas, those of them that are in sync, and partitions that it leads.
+/// The number of replicas, in-sync replicas and leaderships on each node.
 public record ReplicaCounts(
         Map<Integer, Integer> replicas, Map<Integer, Integer> inSync, Map<Integer, Integer> leaders) {
     public static ReplicaCounts of(Collection<TopicDescription> topics) {

@@ -13,7 +13,7 @@ import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.requests.DescribeLogDirsRequest;
 import org.apache.kafka.common.requests.DescribeLogDirsResponse;
 
-/// How a node, or a cluster, was in the [#STEP_MS] before `timeMs`. Rates are a second's.
+/// The statistics of a node or a cluster for the [#STEP_MS] before `timeMs`. Rates are per second.
 public record StatsSample(
         long timeMs,
         double recordsIn,
@@ -26,20 +26,22 @@ public record StatsSample(
         implements ChronikTaggedField.Writing {
     public static final long STEP_MS = 5_000;
 
-    /// So many steps a node remembers: a quarter of an hour.
+    /// The number of samples that a node keeps, which covers 15 minutes.
     public static final int STEPS = 180;
 
-    /// The oldest first. Needs the right to describe the cluster.
-    public static List<StatsSample> of(NodeClient wire, Node node) {
+    /// A node's samples, oldest first. Requires DESCRIBE on the cluster.
+    public static List<StatsSample> of(NodeClient nodeClient, Node node) {
         var request =
                 new DescribeLogDirsRequest.Builder(ChronikTaggedField.requestIn(new DescribeLogDirsRequestData()));
-        var answer = wire.send(node, request, DescribeLogDirsResponse.class).data();
+        var answer =
+                nodeClient.send(node, request, DescribeLogDirsResponse.class).data();
         NodeClient.check(answer.errorCode(), null, "node " + node.id());
         return ChronikTaggedField.read(answer, in -> ChronikTaggedField.readAll(in, StatsSample::from))
                 .orElse(List.of());
     }
 
-    /// Sums, the slowest fsync and the fullest disk. Without a last step that some nodes have yet to take.
+    /// Combines the nodes' samples: sums of the rates, the slowest fsync and the fullest disk. Drops the newest
+    /// sample if some nodes have not taken it yet.
     public static List<StatsSample> ofCluster(Collection<List<StatsSample>> nodes) {
         TreeMap<Long, StatsSample> steps = new TreeMap<>();
         nodes.forEach(node -> node.forEach(step -> steps.merge(step.timeMs, step, StatsSample::plus)));

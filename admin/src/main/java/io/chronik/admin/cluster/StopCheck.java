@@ -9,7 +9,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/// What would no longer be served if a node stopped now, as far as `topics` tell.
+/// Determines what would become unavailable if a node stopped now. Considers only the given `topics`.
 public record StopCheck(
         ClusterNodes members,
         List<Integer> voters,
@@ -27,12 +27,12 @@ public record StopCheck(
                 MinIsr.of(admin, topics.stream().map(TopicDescription::name).toList()));
     }
 
-    /// Empty when it is safe.
+    /// Empty if the node is safe to stop.
     public List<String> reasonsNotToStop(int node) {
         List<Integer> active = ReplicaCounts.ids(members.active());
         if (!active.contains(node)) return List.of();
         List<String> offline = new ArrayList<>();
-        List<String> refusing = new ArrayList<>();
+        List<String> underMinIsr = new ArrayList<>();
         for (TopicDescription topic : topics) {
             for (TopicPartitionInfo partition : topic.partitions()) {
                 if (!ReplicaCounts.ids(partition.isr()).contains(node)) continue;
@@ -40,7 +40,7 @@ public record StopCheck(
                 int wanted = Math.min(
                         minInSync.getOrDefault(topic.name(), 1),
                         partition.replicas().size());
-                if (left < wanted) (left == 0 ? offline : refusing).add(topic.name() + "-" + partition.partition());
+                if (left < wanted) (left == 0 ? offline : underMinIsr).add(topic.name() + "-" + partition.partition());
             }
         }
         List<String> reasons = new ArrayList<>();
@@ -50,8 +50,8 @@ public record StopCheck(
         if (voters.contains(node) && 2 * votes <= voters.size())
             reasons.add("the metadata quorum would lose its majority");
         if (!offline.isEmpty()) reasons.add(PartitionHealth.some(offline) + " would have no leader");
-        if (!refusing.isEmpty())
-            reasons.add(PartitionHealth.some(refusing) + " would have too few in-sync replicas (ISR) for acks=all");
+        if (!underMinIsr.isEmpty())
+            reasons.add(PartitionHealth.some(underMinIsr) + " would have too few in-sync replicas (ISR) for acks=all");
         return reasons;
     }
 }

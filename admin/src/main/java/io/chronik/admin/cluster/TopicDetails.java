@@ -26,8 +26,8 @@ public record TopicDetails(Summary summary, List<Setting> configs, List<Partitio
     /// One topic setting with where its value comes from, e.g. `DEFAULT_CONFIG`.
     public record Setting(String key, @Nullable String value, String source) {}
 
-    /// One partition. The leader is null when there is none; the offsets are null when no leader tells them.
-    /// `highWatermark` is the end of what consumers see, exclusive.
+    /// One partition. `leader` is null if there is none, and the offsets are null if they could not be looked up.
+    /// `highWatermark` is exclusive.
     public record Partition(
             int partition,
             @Nullable Integer leader,
@@ -97,12 +97,12 @@ public record TopicDetails(Summary summary, List<Setting> configs, List<Partitio
         return info.leader() != null && !info.leader().isEmpty();
     }
 
-    /// In the order that the cluster gives: of the replicas, the preferred leader is the first.
+    /// Keeps the cluster's order, in which the first replica is the preferred leader.
     private static List<Integer> ids(List<Node> nodes) {
         return nodes.stream().map(Node::id).toList();
     }
 
-    /// Null when the leader does not tell: describing must not fail because one partition moves.
+    /// Null if the lookup fails. Describing a topic must not fail because one partition is changing leaders.
     private static @Nullable Long offset(KafkaFuture<ListOffsetsResult.ListOffsetsResultInfo> answer) {
         try {
             return answer.get().offset();

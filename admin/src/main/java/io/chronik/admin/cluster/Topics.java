@@ -21,18 +21,18 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// What the cluster says about all of its topics.
+/// Describes topics and finds their leaders.
 public final class Topics {
     private Topics() {}
 
-    /// Internal ones too. One that is deleted meanwhile is left out.
+    /// All topics, including internal ones. A topic that is deleted during the call is omitted.
     public static Collection<TopicDescription> all(Admin admin) {
         Collection<String> names = AdminResults.await(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
         return existing(admin, names);
     }
 
-    /// Those of `names` that there are, and that may be seen.
+    /// The topics among `names` that exist and that the user may describe.
     public static List<TopicDescription> existing(Admin admin, Collection<String> names) {
         List<TopicDescription> found = new ArrayList<>();
         for (var answer : admin.describeTopics(names).topicNameValues().values()) {
@@ -46,7 +46,7 @@ public final class Topics {
         return found;
     }
 
-    /// Of the partitions that have one.
+    /// The leader of each partition that has one.
     public static Map<TopicPartition, Node> leaders(Collection<TopicDescription> topics) {
         Map<TopicPartition, Node> leaders = new LinkedHashMap<>();
         for (TopicDescription topic : topics) {
@@ -59,14 +59,14 @@ public final class Topics {
         return leaders;
     }
 
-    /// Those that a person named. One that does not exist is a `Failure` that offers near names.
+    /// Describes topics that the user named. A missing one causes a `Failure` that suggests similar names.
     public static Map<String, TopicDescription> named(Admin admin, Collection<String> names) {
-        var answers = admin.describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
+        var responses = admin.describeTopics(names, new DescribeTopicsOptions().includeAuthorizedOperations(true))
                 .topicNameValues();
         Map<String, TopicDescription> found = new TreeMap<>();
         for (String name : names) {
             try {
-                found.put(name, AdminResults.await(AdminResults.resultFor(name, answers)));
+                found.put(name, AdminResults.await(AdminResults.resultFor(name, responses)));
             } catch (Failure e) {
                 throw e.getCause() == null ? e : NotFound.failure(admin, NotFound.Kind.topic, name, e.getCause());
             }
@@ -74,7 +74,7 @@ public final class Topics {
         return found;
     }
 
-    /// One to be created, by the fields `topic`, `partitions`, `replicas` and `configs`.
+    /// Parses a topic to create from the fields `topic`, `partitions`, `replicas` and `configs`.
     public static NewTopic described(JsonObject json) {
         Map<String, String> configs = new TreeMap<>();
         json.object("configs").fields().forEach((name, value) -> value.ifPresent(text -> configs.put(name, text)));

@@ -5,11 +5,11 @@ import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// One group, and how far behind it is.
+/// A consumer group and its lag.
 ///
-/// @param lagSeconds the most of its partitions; null when that of one is not known
-/// @param trend null while its coordinator has no history of it
-/// @param canUndo its offsets are as a reset has left them
+/// @param lagSeconds the maximum over its partitions; null if that of any partition is unknown
+/// @param trend null while the coordinator has no history of the group
+/// @param canUndo whether the offsets are still as the last reset left them
 public record GroupDetails(
         String group,
         @Nullable String coordinator,
@@ -26,8 +26,9 @@ public record GroupDetails(
     static final Comparator<TopicPartition> BY_NAME =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
-    /// One partition with a committed offset or a member. `currentOffset` is the committed one, null without one; then
-    /// there is no lag either. `lagSeconds` is the age of the [NextRecord]. It needs READ on the topic.
+    /// One partition that has a committed offset or an assigned member. `currentOffset` is the committed offset.
+    /// Without one, it and the lag are null. `lagSeconds` is the age of the [NextRecord], which requires READ on
+    /// the topic.
     public record Row(
             String topic,
             int partition,

@@ -12,7 +12,8 @@ import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.requests.DescribeGroupsRequest;
 import org.apache.kafka.common.requests.DescribeGroupsResponse;
 
-/// What the coordinator of a group has seen of it, the oldest first. It begins anew when another node coordinates.
+/// The events and lag samples that a group's coordinator has recorded, oldest first. The history starts over when
+/// the coordinator moves to another node.
 public record GroupHistory(List<Event> timeline, List<Lag> lags) implements ChronikTaggedField.Writing {
     public static final GroupHistory NONE = new GroupHistory(List.of(), List.of());
 
@@ -30,7 +31,7 @@ public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Chro
         }
     }
 
-    /// Over all partitions.
+    /// The total lag over all partitions.
     public record Lag(long timeMs, long records) implements ChronikTaggedField.Writing {
         @Override
         public void to(DataOutput out) throws IOException {
@@ -43,12 +44,12 @@ public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Chro
         }
     }
 
-    /// Empty where the coordinator keeps none.
-    public static Optional<GroupHistory> of(NodeClient wire, ConsumerGroupDescription group) {
+    /// Empty if the coordinator records no history.
+    public static Optional<GroupHistory> of(NodeClient nodeClient, ConsumerGroupDescription group) {
         if (group.coordinator() == null) return Optional.empty();
         var asked = ChronikTaggedField.requestIn(new DescribeGroupsRequestData().setGroups(List.of(group.groupId())));
-        var answer =
-                wire.send(group.coordinator(), new DescribeGroupsRequest.Builder(asked), DescribeGroupsResponse.class);
+        var answer = nodeClient.send(
+                group.coordinator(), new DescribeGroupsRequest.Builder(asked), DescribeGroupsResponse.class);
         return answer.data().groups().stream()
                 .findFirst()
                 .flatMap(described -> ChronikTaggedField.read(

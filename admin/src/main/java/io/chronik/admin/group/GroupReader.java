@@ -29,30 +29,33 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out how far behind groups are. For one question: it keeps what it has heard of partitions.
+/// Computes the lag of consumer groups. Use an instance for one request only, because it caches offsets and
+/// leaders.
 public final class GroupReader {
     private final Admin admin;
-    private final NodeClient wire;
-    private final long patienceMs;
+    private final NodeClient nodeClient;
+    private final long readBudgetMs;
     private final Map<TopicPartition, Node> leaders = new HashMap<>();
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
     private final Set<String> unreadable = new HashSet<>();
     private long readingNs;
 
-    /// Each lag in seconds takes the reading of a record. After `patienceMs` of that the others stay unknown.
-    public GroupReader(Admin admin, NodeClient wire, long patienceMs) {
+    /// Computing a lag in seconds means reading a record. Once such reads have taken `readBudgetMs` in total, the
+    /// remaining lags in seconds stay unknown.
+    public GroupReader(Admin admin, NodeClient nodeClient, long readBudgetMs) {
         this.admin = admin;
-        this.wire = wire;
-        this.patienceMs = patienceMs;
+        this.nodeClient = nodeClient;
+        this.readBudgetMs = readBudgetMs;
     }
 
-    /// With what the asker may do to it. One that does not exist is a `Failure` that offers near names.
+    /// Describes a group, including the caller's authorized operations. A missing group causes a `Failure` that
+    /// suggests similar names.
     public static ConsumerGroupDescription named(Admin admin, String group) {
-        var answers = admin.describeConsumerGroups(
+        var responses = admin.describeConsumerGroups(
                 List.of(group), new DescribeConsumerGroupsOptions().includeAuthorizedOperations(true));
         try {
-            return AdminResults.await(AdminResults.resultFor(group, answers.describedGroups()));
+            return AdminResults.await(AdminResults.resultFor(group, responses.describedGroups()));
         } catch (Failure e) {
             throw e.getCause() == null ? e : NotFound.failure(admin, NotFound.Kind.group, group, e.getCause());
         }
@@ -65,13 +68,13 @@ public final class GroupReader {
         Set<TopicPartition> partitions = new HashSet<>();
         commits.values().forEach(ofGroup -> partitions.addAll(ofGroup.keySet()));
         groups.forEach(group -> partitions.addAll(owners(group).keySet()));
-        askAbout(partitions);
+        lookUpPartitions(partitions);
         return groups.stream()
                 .map(group -> detailsOf(group, present(AdminResults.resultFor(group.groupId(), commits))))
                 .toList();
     }
 
-    /// The client has nulls for partitions without an offset.
+    /// Removes the nulls that the admin client returns for partitions without an offset.
     static Map<TopicPartition, OffsetAndMetadata> present(Map<TopicPartition, OffsetAndMetadata> commits) {
         Map<TopicPartition, OffsetAndMetadata> present = new HashMap<>(commits);
         present.values().removeIf(Objects::isNull);
@@ -84,7 +87,7 @@ public final class GroupReader {
         return owners;
     }
 
-    private void askAbout(Set<TopicPartition> partitions) {
+    private void lookUpPartitions(Set<TopicPartition> partitions) {
         leaders.putAll(Topics.leaders(Topics.existing(
                 admin, partitions.stream().map(TopicPartition::topic).distinct().toList())));
         leaders.keySet().retainAll(partitions);
@@ -135,7 +138,7 @@ public final class GroupReader {
     /// Aborted records add to the lag in records, but a group that has nothing else left is not falling behind.
     private @Nullable Trend trend(ConsumerGroupDescription group, boolean caughtUp) {
         try {
-            return GroupHistory.of(wire, group)
+            return GroupHistory.of(nodeClient, group)
                     .flatMap(history -> Trend.of(history.lags()))
                     .map(trend -> caughtUp ? Trend.steady : trend)
                     .orElse(null);
@@ -164,16 +167,16 @@ public final class GroupReader {
                 next == null ? null : next.ageSeconds(System.currentTimeMillis()));
     }
 
-    /// Left unfinished when the topic cannot be read or the time for reading is used up.
+    /// The search stays unfinished if the topic cannot be read or the read budget is used up.
     private NextRecord nextRecord(TopicPartition partition, long committed, long end) {
         NextRecord next = new NextRecord(committed);
         long beginNs = System.nanoTime();
         BooleanSupplier hasTime =
-                () -> TimeUnit.NANOSECONDS.toMillis(readingNs + System.nanoTime() - beginNs) <= patienceMs;
+                () -> TimeUnit.NANOSECONDS.toMillis(readingNs + System.nanoTime() - beginNs) <= readBudgetMs;
         if (committed < end && (unreadable.contains(partition.topic()) || !hasTime.getAsBoolean())) return next;
         try {
             next.search(
-                    isolation -> new LeaderClient(wire, AdminResults.resultFor(partition, leaders), isolation)
+                    isolation -> new LeaderClient(nodeClient, AdminResults.resultFor(partition, leaders), isolation)
                             .log(partition),
                     end,
                     hasTime);

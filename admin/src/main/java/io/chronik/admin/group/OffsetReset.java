@@ -24,10 +24,10 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
 import org.jspecify.annotations.Nullable;
 
-/// Moves the committed offsets of a group: first a plan, which changes nothing, then its doing.
+/// Resets a group's committed offsets in two steps: [#plan] changes nothing, and [#apply] commits the result.
 public record OffsetReset(Admin admin, String group) {
-    /// One partition's move. `from` is null where nothing was committed, `to` where nothing will be. `readAgain` and
-    /// `skipped` count offsets.
+    /// One partition's change. `from` is null if no offset was committed, and `to` is null if the offset is to be
+    /// deleted. `readAgain` and `skipped` count offsets.
     public record Move(
             String topic,
             int partition,
@@ -42,7 +42,7 @@ public record OffsetReset(Admin admin, String group) {
         }
     }
 
-    /// Without `arguments`, of all partitions with a committed offset.
+    /// With no `arguments`, the plan covers all partitions that have a committed offset.
     public List<Move> plan(ResetTarget target, List<PartitionsArgument> arguments) {
         Map<TopicPartition, OffsetAndMetadata> commits = commits();
         Map<TopicPartition, Long> committed = new HashMap<>();
@@ -68,7 +68,7 @@ public record OffsetReset(Admin admin, String group) {
                 .toList();
     }
 
-    /// Refused while the group has members. Each offset remembers where it was, for an undo.
+    /// Fails if the group has members. Each new offset carries a [ResetMark] with the old one, for an undo.
     public void apply(List<Move> moves) {
         requireNoMembers();
         long number = ResetMark.lastNumber(commits()) + 1;
@@ -88,7 +88,8 @@ public record OffsetReset(Admin admin, String group) {
             AdminResults.await(admin.deleteConsumerGroupOffsets(group, unset).all());
     }
 
-    /// Where `offset.metadata.max.bytes` leaves no room for marks, there is no undo.
+    /// If `offset.metadata.max.bytes` is too small for the marks, commits without them, and the reset cannot be
+    /// undone.
     private void commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
         try {
             AdminResults.await(admin.alterConsumerGroupOffsets(group, offsets).all());
@@ -99,7 +100,7 @@ public record OffsetReset(Admin admin, String group) {
         }
     }
 
-    /// Empty for a group that does not exist: resetting makes it.
+    /// Empty if the group does not exist. A reset creates it.
     private Map<TopicPartition, OffsetAndMetadata> commits() {
         try {
             return GroupReader.present(
@@ -174,7 +175,7 @@ public record OffsetReset(Admin admin, String group) {
         return shifted;
     }
 
-    /// The coordinator refuses anyway, with a less helpful error.
+    /// The coordinator would reject the commit anyway, but with a less helpful error.
     private void requireNoMembers() {
         ConsumerGroupDescription description;
         try {

@@ -11,12 +11,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// What a reset leaves in the metadata of each offset that it commits: an undo needs nothing but the offsets, on any
-/// node and after any restart. The group's next commit overwrites it.
+/// The metadata that a reset commits with each offset. An undo needs only these marks, so it works on any node and
+/// after any restart. The group's next commit overwrites the mark.
 ///
-/// @param number higher than that of any other mark that the group has
-/// @param partitions how many that reset has moved
-/// @param from null where nothing was committed
+/// @param number higher than that of any other mark of the group
+/// @param partitions the number of partitions that the reset changed
+/// @param from the previous offset; null if there was none
 public record ResetMark(
         long number, int partitions, @Nullable Long from, long to) {
     private static final String BEGINNING = "chronik-reset ";
@@ -27,7 +27,7 @@ public record ResetMark(
         return BEGINNING + number + "/" + partitions + " from " + (from == null ? "none" : from) + " to " + to;
     }
 
-    /// Some clients commit the metadata again that they have found: with another `offset` it is no mark.
+    /// Some clients commit old metadata again with a new offset, so a mark is valid only if it matches `offset`.
     public static Optional<ResetMark> of(long offset, @Nullable String metadata) {
         if (metadata == null || !metadata.startsWith(BEGINNING)) return Optional.empty();
         Matcher text = TEXT.matcher(metadata);
@@ -43,7 +43,7 @@ public record ResetMark(
                 .orElse(0);
     }
 
-    /// Empty unless all offsets of the last reset are as it has left them.
+    /// The moves that undo the last reset. Empty if any of its offsets has changed since.
     static Optional<List<OffsetReset.Move>> undo(Map<TopicPartition, OffsetAndMetadata> commits) {
         long last = lastNumber(commits);
         Map<TopicPartition, ResetMark> marks = marks(commits);

@@ -6,13 +6,13 @@ import java.util.Locale;
 
 /// Where a group's committed offsets move to.
 public sealed interface ResetTarget {
-    /// A place in each partition.
+    /// A position in each partition.
     record Place(StartPoint point) implements ResetTarget {}
 
     /// `by` offsets from the committed one; negative goes back.
     record Shift(long by) implements ResetTarget {}
 
-    /// Where they were before the last reset.
+    /// The offsets from before the last reset.
     record Undo() implements ResetTarget {}
 
     static ResetTarget parse(String text, Instant now) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 
-/// Where a group's lag goes; the names are what people read.
+/// The direction of a group's lag. The constants appear in the output as they are spelled here.
 public enum Trend {
     growing,
     steady,
@@ -12,10 +12,11 @@ public enum Trend {
 
     private static final int MOST_COMPARED = 6;
 
-    /// A lag swings between commits. A change counts from this share of the swing on.
+    /// Lag oscillates between commits. A change is a trend only if it exceeds this fraction of the oscillation.
     private static final double OF_SWING = 0.8;
 
-    /// The newest samples against as many before them: half a minute each. Empty with fewer than two.
+    /// Compares the newest samples, up to half a minute of them, with the same number before them. Empty if there
+    /// are fewer than two samples.
     public static Optional<Trend> of(List<GroupHistory.Lag> lags) {
         int end = lags.size();
         int count = Math.min(MOST_COMPARED, end / 2);

@@ -1,5 +1,5 @@
-/// Consumer groups: how far behind they are ([GroupReader]), what has happened to them ([GroupHistory]), and moving
-/// their offsets ([OffsetReset]).
+/// Consumer groups: their lag ([GroupReader]), their history ([GroupHistory]), and offset resets ([OffsetReset]).
+/// Lag in seconds relies on the `record` package to read records. Start reading at [GroupReader].
 @NullMarked
 package io.chronik.admin.group;
 

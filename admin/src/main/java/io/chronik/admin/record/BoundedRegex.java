@@ -6,9 +6,10 @@ import io.chronik.admin.Failure;
 import io.chronik.base.PatternSize;
 import org.jspecify.annotations.Nullable;
 
-/// A regular expression of RE2, whose time grows with its size times that of the text and with nothing else.
+/// An RE2 regular expression with a bound on its running time, which is proportional to the pattern's size times
+/// the text's size.
 final class BoundedRegex {
-    /// Of that product, for one record: some seconds.
+    /// The limit of that product for one record, which amounts to a few seconds.
     private static final long MAX_STEPS = 500_000_000;
 
     private final Pattern pattern;

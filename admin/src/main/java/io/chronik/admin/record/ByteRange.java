@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
-/// Bytes `[from, to)` of an array that is somebody else's.
+/// A view of the bytes `[from, to)` of an array that it does not own.
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
 record ByteRange(byte[] array, int from, int to) {
-    /// What follows its length in `in`; null for a length of -1.
+    /// Reads a length-prefixed range from `in`. Returns null for a length of -1.
     static @Nullable ByteRange next(ByteBuffer in) {
         int size = ByteUtils.readVarint(in);
         if (size < 0) return null;

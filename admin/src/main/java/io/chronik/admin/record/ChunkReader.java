@@ -16,62 +16,63 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 
-/// The records of a piece of a log, in their order. Ends of transactions and aborted records are left out.
+/// Iterates over the records of one fetched chunk in offset order, skipping transaction markers and aborted
+/// records.
 final class ChunkReader {
-    /// A small batch may unpack to more than a node's memory.
+    /// A small batch may decompress to more than a node's memory, so larger ones are skipped.
     static final int MAX_UNPACKED_BYTES = 32 << 20;
 
-    /// After so many unpacked bytes the rest of a piece is left for the next reading.
+    /// After this many decompressed bytes, the rest of the chunk is left for the next read.
     private static final int ENOUGH_BYTES = 4 << 20;
 
-    private final PartitionSource.Chunk piece;
-    private final ScanStats effort;
+    private final PartitionSource.Chunk chunk;
+    private final ScanStats stats;
     private final Search.Budget budget;
     private final PriorityQueue<AbortedTransaction> ahead =
             new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
     private final Set<Long> aborting = new HashSet<>();
     private int unpackedBytes;
 
-    ChunkReader(PartitionSource.Chunk piece, ScanStats effort, Search.Budget budget) {
-        this.piece = piece;
-        this.effort = effort;
+    ChunkReader(PartitionSource.Chunk chunk, ScanStats stats, Search.Budget budget) {
+        this.chunk = chunk;
+        this.stats = stats;
         this.budget = budget;
-        ahead.addAll(piece.aborted());
+        ahead.addAll(chunk.aborted());
     }
 
-    /// The piece, and the batch that was decompressed last.
+    /// The size of the chunk plus that of the most recently decompressed batch.
     long heldBytes() {
-        return (long) piece.batches().sizeInBytes() + unpackedBytes;
+        return (long) chunk.batches().sizeInBytes() + unpackedBytes;
     }
 
-    /// Shows those of `[from, end)` for as long as `goOn` says so. Gives the offset to go on at: `end` when the log
-    /// has no more.
-    long show(long from, long end, Predicate<RecordView> goOn) {
+    /// Passes the records in `[from, end)` to `visitor` until it returns false. Returns the offset to continue at,
+    /// or `end` if the log has no more records.
+    long show(long from, long end, Predicate<RecordView> visitor) {
         long next = end;
-        int position = piece.batches().buffer().position();
-        long enough = effort.bytes + ENOUGH_BYTES;
-        long first = Math.max(from, piece.startOffset());
-        for (MutableRecordBatch any : piece.batches().batches()) {
+        int position = chunk.batches().buffer().position();
+        long enough = stats.bytes + ENOUGH_BYTES;
+        long first = Math.max(from, chunk.startOffset());
+        for (MutableRecordBatch any : chunk.batches().batches()) {
             if (!(any instanceof DefaultRecordBatch batch))
                 throw new Failure("message formats older than Kafka 0.11 are not supported");
             if (batch.baseOffset() >= end) return end;
-            if (effort.bytes >= enough) break;
-            ByteBuffer records = isShown(batch) ? unpacked(batch, position) : ByteBuffer.allocate(0);
+            if (stats.bytes >= enough) break;
+            ByteBuffer records = isVisible(batch) ? unpacked(batch, position) : ByteBuffer.allocate(0);
             position += batch.sizeInBytes();
-            effort.bytes += Math.max(batch.sizeInBytes(), records.remaining());
+            stats.bytes += Math.max(batch.sizeInBytes(), records.remaining());
             while (records.hasRemaining()) {
                 RecordView record = RecordView.next(records, batch);
                 if (record.offset() >= end) return end;
                 if (record.offset() < first) continue;
-                effort.records++;
-                if (!goOn.test(record)) return record.offset() + 1;
+                stats.records++;
+                if (!visitor.test(record)) return record.offset() + 1;
             }
             next = Math.min(end, batch.nextOffset());
         }
         return next;
     }
 
-    private boolean isShown(DefaultRecordBatch batch) {
+    private boolean isVisible(DefaultRecordBatch batch) {
         while (!ahead.isEmpty() && ahead.element().firstOffset() <= batch.lastOffset())
             aborting.add(ahead.remove().producerId());
         if (batch.isControlBatch()) aborting.remove(batch.producerId());
@@ -82,7 +83,7 @@ final class ChunkReader {
 
     private ByteBuffer unpacked(DefaultRecordBatch batch, int position) {
         if (!batch.isCompressed())
-            return piece.batches()
+            return chunk.batches()
                     .buffer()
                     .slice(position, batch.sizeInBytes())
                     .position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
@@ -90,8 +91,8 @@ final class ChunkReader {
             byte[] bytes = read(in);
             unpackedBytes = bytes.length;
             if (bytes.length < MAX_UNPACKED_BYTES) return ByteBuffer.wrap(bytes);
-            effort.bytes += bytes.length;
-            effort.tooLarge++;
+            stats.bytes += bytes.length;
+            stats.tooLarge++;
             return ByteBuffer.allocate(0);
         } catch (IOException e) {
             throw new Failure("cannot decompress the batch at offset " + batch.baseOffset(), e);

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A record to show, or the beginning of each of its parts. `moreHeaders`: some are left out.
+/// A record to display, with its key, value and headers possibly truncated. `moreHeaders` means that some headers
+/// were omitted.
 public record FoundRecord(
         int partition,
         long offset,
@@ -29,7 +30,8 @@ public record FoundRecord(
 
     public record Header(String key, @Nullable Payload value) {}
 
-    /// Has `text` where its bytes are UTF-8, else `base64`. `cut`: that is less than its `size` in bytes.
+    /// Has `text` if the bytes are UTF-8, and `base64` otherwise. `cut` means that it holds fewer than `size`
+    /// bytes.
     public record Payload(int size, Optional<String> text, Optional<String> base64, boolean cut) {
         static @Nullable Payload of(@Nullable ByteRange run, int maxBytes) {
             if (run == null) return null;
@@ -73,7 +75,7 @@ public record FoundRecord(
         return OBJECT_BYTES + 2L * payload.text().or(payload::base64).orElse("").length();
     }
 
-    /// The key, the value and all headers together have `maxBytes` each.
+    /// The key, the value, and all headers together are each limited to `maxBytes`.
     static FoundRecord of(int partition, RecordView record, int maxBytes) {
         List<Header> headers = new ArrayList<>();
         boolean more = record.anyHeader((name, value) -> {

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A condition on a field of JSON. Numbers are compared as numbers, all else as text. Where the path meets an array,
-/// any of its elements may do. What is no JSON, or lacks the field, meets no condition.
+/// A condition on a JSON field. Numbers are compared numerically, and everything else as text. If the path crosses
+/// an array, any element may match. Invalid JSON and a missing field never match.
 final class JsonField {
     private static final JsonFactory JSON = JsonFactories.create();
 
@@ -20,7 +20,7 @@ final class JsonField {
     private final String text;
     private final @Nullable BigDecimal number;
 
-    /// What must stand in the bytes, unless they have escapes: looking is faster than parsing.
+    /// A prefilter that is faster than parsing. It holds for all matching bytes, unless they contain escapes.
     private final Predicate<ByteRange> needed;
 
     JsonField(String path, String operator, String text) {
@@ -58,7 +58,8 @@ final class JsonField {
         }
     }
 
-    /// For the value that begins here, after `depth` names of the path. When it does not, it is read to its end.
+    /// Tests the value at the parser's position, which is `depth` names into the path. Consumes a value that does
+    /// not match.
     private boolean holds(JsonParser json, int depth) throws IOException {
         if (json.hasToken(JsonToken.START_ARRAY)) {
             while (json.nextToken() != JsonToken.END_ARRAY) if (holds(json, depth)) return true;

@@ -28,14 +28,14 @@ import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
 
-/// A node, asked about the partitions that it leads.
-public record LeaderClient(NodeClient wire, Node node, IsolationLevel isolation) {
-    /// The last that knows topics by their names.
+/// Sends ListOffsets, Fetch and Produce requests to one node, for partitions that it leads.
+public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isolation) {
+    /// The last Fetch version that identifies topics by name.
     private static final short FETCH_VERSION = 12;
 
     private static final int APPEND_TIMEOUT_MS = 4_000;
 
-    /// Without those that it does not answer for.
+    /// The end offsets, without the partitions for which the node returns an error.
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         return offsets(partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
     }
@@ -51,7 +51,8 @@ public record LeaderClient(NodeClient wire, Node node, IsolationLevel isolation)
         var request = ListOffsetsRequest.Builder.forConsumer(false, isolation)
                 .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(asked));
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        for (var topic : wire.send(node, request, ListOffsetsResponse.class).topics()) {
+        for (var topic :
+                nodeClient.send(node, request, ListOffsetsResponse.class).topics()) {
             for (var answer : topic.partitions()) {
                 if (answer.errorCode() == Errors.NONE.code())
                     offsets.put(new TopicPartition(topic.name(), answer.partitionIndex()), answer.offset());
@@ -79,7 +80,8 @@ public record LeaderClient(NodeClient wire, Node node, IsolationLevel isolation)
         var request = FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, Map.of(partition, asked))
                 .isolationLevel(isolation)
                 .setMaxBytes(maxBytes);
-        FetchResponseData whole = wire.send(node, request, FetchResponse.class).data();
+        FetchResponseData whole =
+                nodeClient.send(node, request, FetchResponse.class).data();
         NodeClient.check(whole.errorCode(), null, partition);
         if (whole.responses().isEmpty()) NodeClient.check(Errors.THROTTLING_QUOTA_EXCEEDED.code(), null, partition);
         var answer = whole.responses().getFirst().partitions().getFirst();
@@ -97,7 +99,7 @@ public record LeaderClient(NodeClient wire, Node node, IsolationLevel isolation)
                 answer.logStartOffset());
     }
 
-    /// With acks=all, and never twice. Gives the offset.
+    /// Produces one record with acks=all, without retries, and returns its offset.
     public long append(TopicIdPartition partition, SimpleRecord record) {
         var batch = new ProduceRequestData.PartitionProduceData()
                 .setIndex(partition.partition())
@@ -108,7 +110,8 @@ public record LeaderClient(NodeClient wire, Node node, IsolationLevel isolation)
                         .setName(partition.topic())
                         .setTopicId(partition.topicId())
                         .setPartitionData(List.of(batch)));
-        var topics = wire.send(node, ProduceRequest.builder(asked), ProduceResponse.class)
+        var topics = nodeClient
+                .send(node, ProduceRequest.builder(asked), ProduceResponse.class)
                 .data()
                 .responses();
         var answer = topics.iterator().next().partitionResponses().getFirst();

@@ -11,8 +11,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
-/// A record to be produced, from JSON of the form that `chronik consume` prints. A key or value may also be JSON
-/// itself. Other fields are overlooked.
+/// A record to produce, parsed from JSON in the format that `chronik consume` prints. A key or value may itself be
+/// JSON. Other fields are ignored.
 public record NewRecord(@Nullable Integer partition, SimpleRecord record) {
     public static NewRecord of(JsonObject json, long nowMs) {
         Header[] headers = json.objects("headers").stream()

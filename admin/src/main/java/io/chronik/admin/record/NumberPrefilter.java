@@ -1,9 +1,9 @@
 package io.chronik.admin.record;
 
-/// Rules out JSON without parsing it: that in which every field of a name has a short, plain number outside a range.
-/// It knows nothing of escapes.
+/// Rules out a JSON text without parsing it, if every field called `name` has a short, plain number outside the
+/// range. Does not handle escapes.
 record NumberPrefilter(TextFinder name, double least, double most) {
-    /// So many digits are exact in a `double`.
+    /// A `double` represents this many digits exactly.
     private static final int MAX_LENGTH = 15;
 
     static NumberPrefilter of(String name, String operator, double number) {
@@ -23,7 +23,7 @@ record NumberPrefilter(TextFinder name, double least, double most) {
         return false;
     }
 
-    /// NaN for whatever is not digits with a sign and a point at most, and ends before `to`.
+    /// Parses digits with an optional sign and decimal point that end before `to`. Returns NaN for anything else.
     private static double numberAt(byte[] bytes, int from, int to) {
         boolean negative = from < to && bytes[from] == '-';
         long digits = 0;

@@ -4,28 +4,28 @@ import java.util.ArrayDeque;
 import java.util.LongSummaryStatistics;
 import org.jspecify.annotations.Nullable;
 
-/// The way of a search through one partition, in steps that grow from a few records to some megabytes. It holds the
-/// matches of its last step, and nothing else.
+/// A search's progress through one partition, in steps that grow from a few records to a few megabytes. It keeps
+/// only the matches of its last step.
 final class PartitionScan {
     private static final int LEAST_BYTES = 16 << 10;
     private static final int MOST_BYTES = 1 << 20;
 
-    /// A step backwards that has read more is given up for a shorter one.
+    /// A backward step that reads more than this is abandoned for a shorter one.
     private static final int TOO_MANY_BYTES = 16 << 20;
 
     private static final int PROGRESS_BYTES = 16 << 10;
 
-    /// What the walks of one search have in common.
-    record Shared(ScanStats effort, FilterMatcher matcher, Search.Budget budget) {}
+    /// The state that all scans of one search share.
+    record Shared(ScanStats stats, FilterMatcher matcher, Search.Budget budget) {}
 
     private final PartitionSource log;
-    private final Search.Query terms;
-    private final ScanStats effort;
+    private final Search.Query query;
+    private final ScanStats stats;
     private final FilterMatcher matcher;
     private final Search.Budget budget;
     private final ArrayDeque<FoundRecord> matches = new ArrayDeque<>();
 
-    /// `[from, end)` has not been looked at.
+    /// `[from, end)` is the range that has not been scanned yet.
     private long from;
 
     private long end;
@@ -36,25 +36,25 @@ final class PartitionScan {
     private long unreportedBytes;
     private boolean isLate;
 
-    /// `share`: how many matches it is expected to give.
-    PartitionScan(Search.OffsetRange stretch, Search.Query terms, int share, Shared shared) {
-        this.log = stretch.log();
-        this.from = stretch.from();
-        this.end = stretch.end();
-        this.terms = terms;
-        this.effort = shared.effort();
+    /// `share` is the number of matches that this partition is expected to contribute.
+    PartitionScan(Search.OffsetRange range, Search.Query query, int share, Shared shared) {
+        this.log = range.log();
+        this.from = range.from();
+        this.end = range.end();
+        this.query = query;
+        this.stats = shared.stats();
         this.matcher = shared.matcher();
         this.budget = shared.budget();
         this.mostMatches = share;
         this.stepOffsets = share;
-        this.reachedMs = terms.backwards() ? Long.MAX_VALUE : Long.MIN_VALUE;
+        this.reachedMs = query.backwards() ? Long.MAX_VALUE : Long.MIN_VALUE;
     }
 
     int partition() {
         return log.partition();
     }
 
-    /// That of its next match, or of the last record that it has looked at.
+    /// The timestamp of the next match, or of the last record that was scanned.
     long timeMs() {
         return matches.isEmpty() ? reachedMs : matches.getFirst().timestamp();
     }
@@ -64,38 +64,38 @@ final class PartitionScan {
         return matches.pollFirst();
     }
 
-    /// Where a later search goes on, so that it finds what was not taken.
+    /// Where the next page continues, so that it finds the matches that were not taken.
     long position() {
-        if (matches.isEmpty()) return terms.backwards() ? end : from;
-        return matches.getFirst().offset() + (terms.backwards() ? 1 : 0);
+        if (matches.isEmpty()) return query.backwards() ? end : from;
+        return matches.getFirst().offset() + (query.backwards() ? 1 : 0);
     }
 
     long offsetsLeft() {
-        return Math.max(0, terms.backwards() ? position() - from : end - position());
+        return Math.max(0, query.backwards() ? position() - from : end - position());
     }
 
-    /// When all matches are taken, and offsets are left.
+    /// Scans further. Call this only when all matches have been taken and offsets are left.
     void step() {
-        long recordsBefore = effort.records;
-        long bytesBefore = effort.bytes;
+        long recordsBefore = stats.records;
+        long bytesBefore = stats.bytes;
         try {
             tryStep();
         } catch (LargeDataException e) {
-            effort.records = recordsBefore;
-            effort.bytes = bytesBefore;
+            stats.records = recordsBefore;
+            stats.bytes = bytesBefore;
             matches.clear();
-            budget.awaitLargeData(effort.matchBytes);
+            budget.awaitLargeData(stats.matchBytes);
             tryStep();
         }
-        if (matches.size() == mostMatches) mostMatches = Math.min(terms.limit(), 2 * mostMatches);
+        if (matches.size() == mostMatches) mostMatches = Math.min(query.limit(), 2 * mostMatches);
     }
 
     private void tryStep() {
-        if (!terms.backwards()) stepOn();
+        if (!query.backwards()) stepForward();
         else while (!stepBack()) stepOffsets = Math.max(1, stepOffsets / 8);
     }
 
-    private void stepOn() {
+    private void stepForward() {
         ChunkReader batches = read(from);
         from = batches.show(from, end, record -> {
             reachedMs = record.timestamp();
@@ -104,18 +104,19 @@ final class PartitionScan {
         });
     }
 
-    /// A log is read forwards only: this reads its last offsets so, and keeps their last matches.
+    /// A log can only be read forwards, so this reads the last offsets of the range and keeps their last matches.
+    /// Returns false if the step was abandoned.
     private boolean stepBack() {
         long begin = Math.max(from, end - stepOffsets);
-        long bytesBefore = effort.bytes;
+        long bytesBefore = stats.bytes;
         LongSummaryStatistics times = new LongSummaryStatistics();
         ArrayDeque<RecordView> last = new ArrayDeque<>();
         for (long at = begin; at < end; ) {
-            if (effort.bytes - bytesBefore > TOO_MANY_BYTES) return false;
+            if (stats.bytes - bytesBefore > TOO_MANY_BYTES) return false;
             ChunkReader batches = read(at);
             at = batches.show(at, end, record -> {
                 times.accept(record.timestamp());
-                if (isMatch(record, batches, last.isEmpty() ? 0 : effort.bytes - bytesBefore)) last.addFirst(record);
+                if (isMatch(record, batches, last.isEmpty() ? 0 : stats.bytes - bytesBefore)) last.addFirst(record);
                 if (last.size() > mostMatches) last.removeLast();
                 return !isLate;
             });
@@ -128,7 +129,7 @@ final class PartitionScan {
         boolean isFull = last.size() == mostMatches;
         long reached = isFull ? last.getLast().offset() : begin;
         stepOffsets = (end - reached)
-                * Math.clamp(TOO_MANY_BYTES / 2 / Math.max(1, effort.bytes - bytesBefore), 1, last.isEmpty() ? 8 : 2);
+                * Math.clamp(TOO_MANY_BYTES / 2 / Math.max(1, stats.bytes - bytesBefore), 1, last.isEmpty() ? 8 : 2);
         end = reached;
         reachedMs = isFull ? last.getLast().timestamp() : Math.min(reachedMs, times.getMin());
         return true;
@@ -140,21 +141,21 @@ final class PartitionScan {
         if (unreportedBytes >= PROGRESS_BYTES) {
             unreportedBytes = 0;
             LargeDataException.check(pinnedBytes, budget);
-            isLate = !budget.onProgress(effort.matchBytes + Math.max(pinnedBytes, batches.heldBytes()));
+            isLate = !budget.onProgress(stats.matchBytes + Math.max(pinnedBytes, batches.heldBytes()));
         }
         return matcher.matches(record);
     }
 
     private ChunkReader read(long offset) {
-        PartitionSource.Chunk piece = log.read(offset, readBytes);
-        LargeDataException.check(piece.batches().sizeInBytes(), budget);
+        PartitionSource.Chunk chunk = log.read(offset, readBytes);
+        LargeDataException.check(chunk.batches().sizeInBytes(), budget);
         readBytes = Math.min(MOST_BYTES, 2 * readBytes);
-        return new ChunkReader(piece, effort, budget);
+        return new ChunkReader(chunk, stats, budget);
     }
 
     private FoundRecord found(RecordView record) {
-        FoundRecord found = FoundRecord.of(log.partition(), record, terms.shownBytes());
-        effort.matchBytes += found.heapBytes();
+        FoundRecord found = FoundRecord.of(log.partition(), record, query.shownBytes());
+        stats.matchBytes += found.heapBytes();
         return found;
     }
 }

@@ -12,7 +12,8 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
-/// A record where it lies in its batch. Unlike Kafka's class it copies nothing, and leaves the headers unread.
+/// A record in place in its batch. Unlike Kafka's record class, it copies nothing and parses headers only on
+/// demand.
 record RecordView(
         long offset,
         long timestamp,
@@ -45,7 +46,7 @@ record RecordView(
                 headers);
     }
 
-    /// Encodes the headers again, as a batch has them.
+    /// Wraps a consumer's record, and encodes its headers as they are in a batch.
     static RecordView of(ConsumerRecord<byte[], byte[]> record) {
         Header[] headers = record.headers().toArray();
         int maxBytes = MAX_VARINT_BYTES;

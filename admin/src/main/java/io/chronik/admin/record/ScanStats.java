@@ -4,12 +4,12 @@ package io.chronik.admin.record;
 final class ScanStats {
     long records;
 
-    /// Unpacked.
+    /// After decompression.
     long bytes;
 
     /// An estimate of the heap that the matches occupy.
     long matchBytes;
 
-    /// Batches that were passed over: see [ChunkReader#MAX_UNPACKED_BYTES].
+    /// The number of batches skipped for exceeding [ChunkReader#MAX_UNPACKED_BYTES].
     int tooLarge;
 }

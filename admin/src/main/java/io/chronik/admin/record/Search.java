@@ -9,17 +9,18 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 
-/// One page of the records that match, from several partitions: each in its order, and among them by time. It keeps
-/// nothing for the next page but a position in each, so that a long search is many short ones.
+/// Finds one page of matching records in several partitions. Records keep their order within a partition, and
+/// partitions are merged by timestamp. The only state between pages is a position per partition, so a long search
+/// is a series of short ones.
 public final class Search {
     /// A step holds about this much at most, unless its [Budget] allows large data.
     public static final int SMALL_BYTES = 2 << 20;
 
     private Search() {}
 
-    /// @param backwards the newest first
-    /// @param limit records of a page
-    /// @param shownBytes of each key and value
+    /// @param backwards whether to return the newest records first
+    /// @param limit the maximum number of records on a page
+    /// @param shownBytes how many bytes of each key and value to return
     public record Query(Filter filter, boolean backwards, int limit, int shownBytes) {}
 
     /// Offsets `[from, end)` of a partition.
@@ -46,8 +47,8 @@ public final class Search {
         default void awaitLargeData(long heldBytes) {}
     }
 
-    /// @param positions by partition, the `from` of the next page, or backwards its `end`
-    /// @param tooLarge batches that were passed over because they unpack to too much
+    /// @param positions by partition, the `from` of the next page, or its `end` for a backward search
+    /// @param tooLarge the number of batches skipped because they decompress to too many bytes
     public record Page(
             List<FoundRecord> records,
             Map<Integer, Long> positions,
@@ -57,45 +58,44 @@ public final class Search {
             int tooLarge,
             Optional<FilterHint> hint) {}
 
-    /// Ends when the page is full, nothing is left, or the budget is used up. Each partition
-    /// takes one step in any case, so that pages get on whatever the budget is.
-    public static Page page(List<OffsetRange> stretches, Query terms, Budget budget) {
-        ScanStats effort = new ScanStats();
-        FilterMatcher matcher = new FilterMatcher(terms.filter);
-        int share = Math.ceilDiv(terms.limit, Math.max(1, stretches.size()));
-        List<PartitionScan> walks = stretches.stream()
-                .map(stretch ->
-                        new PartitionScan(stretch, terms, share, new PartitionScan.Shared(effort, matcher, budget)))
+    /// Returns when the page is full, no offsets are left, or the budget is used up. Every partition takes at least
+    /// one step, so a search makes progress with any budget.
+    public static Page page(List<OffsetRange> ranges, Query query, Budget budget) {
+        ScanStats stats = new ScanStats();
+        FilterMatcher matcher = new FilterMatcher(query.filter);
+        int share = Math.ceilDiv(query.limit, Math.max(1, ranges.size()));
+        List<PartitionScan> scans = ranges.stream()
+                .map(range -> new PartitionScan(range, query, share, new PartitionScan.Shared(stats, matcher, budget)))
                 .toList();
         Comparator<PartitionScan> byTime =
                 Comparator.comparingLong(PartitionScan::timeMs).thenComparingInt(PartitionScan::partition);
-        PriorityQueue<PartitionScan> open = new PriorityQueue<>(terms.backwards ? byTime.reversed() : byTime);
-        for (PartitionScan walk : walks) {
-            if (walk.offsetsLeft() > 0) walk.step();
-            if (walk.offsetsLeft() > 0) open.add(walk);
+        PriorityQueue<PartitionScan> open = new PriorityQueue<>(query.backwards ? byTime.reversed() : byTime);
+        for (PartitionScan scan : scans) {
+            if (scan.offsetsLeft() > 0) scan.step();
+            if (scan.offsetsLeft() > 0) open.add(scan);
         }
         List<FoundRecord> records = new ArrayList<>();
-        while (!open.isEmpty() && records.size() < terms.limit) {
+        while (!open.isEmpty() && records.size() < query.limit) {
             PartitionScan first = open.remove();
             FoundRecord match = first.take();
             if (match != null) records.add(match);
-            else if (budget.allowsStep(effort.bytes, effort.matchBytes)) first.step();
+            else if (budget.allowsStep(stats.bytes, stats.matchBytes)) first.step();
             else break;
             if (first.offsetsLeft() > 0) open.add(first);
         }
         Map<Integer, Long> positions = new TreeMap<>();
-        walks.forEach(walk -> positions.put(walk.partition(), walk.position()));
+        scans.forEach(scan -> positions.put(scan.partition(), scan.position()));
         return new Page(
                 records,
                 positions,
-                walks.stream().mapToLong(PartitionScan::offsetsLeft).sum(),
-                effort.records,
-                effort.bytes,
-                effort.tooLarge,
+                scans.stream().mapToLong(PartitionScan::offsetsLeft).sum(),
+                stats.records,
+                stats.bytes,
+                stats.tooLarge,
                 matcher.hint());
     }
 
-    /// The record at `offset`, or the next that there is within the budget.
+    /// The record at `offset`, or the next one that can be found within the budget.
     public static Optional<FoundRecord> first(PartitionSource log, long offset, int shownBytes, Budget budget) {
         Page page = page(
                 List.of(new OffsetRange(log, offset, Long.MAX_VALUE)),

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Finds a text in bytes, the letters of ASCII in either case (Horspool's search).
+/// Finds a text in bytes with Horspool's algorithm, ignoring the case of ASCII letters.
 final class TextFinder {
     private final byte[] wanted;
     private final int[] skip = new int[256];
@@ -26,7 +26,7 @@ final class TextFinder {
         return run != null && endIn(run, run.from()) >= 0;
     }
 
-    /// Where the first one ends that begins at `from` or later; -1 without one.
+    /// The end of the first occurrence that starts at or after `from`, or -1 if there is none.
     int endIn(ByteRange run, int from) {
         int last = wanted.length - 1;
         if (last < 0) return from;

@@ -10,7 +10,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 
-/// A rule, as lists show it.
+/// An ACL as a row of a list.
 public record ListedAcl(
         String principal,
         String permission,
@@ -30,7 +30,7 @@ public record ListedAcl(
                 acl.entry().host());
     }
 
-    /// By whom and what they are about; what refuses comes first, as it wins.
+    /// Sorted by principal and resource. DENY comes before ALLOW, because it takes precedence.
     public static List<ListedAcl> sorted(Collection<AclBinding> acls) {
         return acls.stream()
                 .map(ListedAcl::of)
@@ -42,7 +42,7 @@ public record ListedAcl(
                 .toList();
     }
 
-    /// None in a cluster that has no authorizer.
+    /// All ACLs. Empty if the cluster has no authorizer.
     public static Collection<AclBinding> acls(Admin admin) {
         try {
             return AdminResults.await(admin.describeAcls(AclBindingFilter.ANY).values());

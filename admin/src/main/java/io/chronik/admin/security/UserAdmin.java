@@ -13,9 +13,9 @@ import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 
-/// Who can log in by SCRAM.
+/// Manages SCRAM users.
 public final class UserAdmin {
-    /// As many as Kafka's tools take. A password that is made here is long enough to need none.
+    /// The default of Kafka's tools. Generated passwords are long enough not to depend on it.
     static final int ITERATIONS = 4_096;
 
     private UserAdmin() {}
@@ -24,7 +24,7 @@ public final class UserAdmin {
         return AdminResults.await(admin.describeUserScramCredentials().all()).values();
     }
 
-    /// The mechanisms by which `user` can log in; empty when there is no such user.
+    /// The mechanisms that `user` has credentials for. Empty if the user does not exist.
     public static List<ScramMechanism> mechanisms(Admin admin, String user) {
         return all(admin).stream()
                 .filter(known -> known.name().equals(user))
@@ -33,7 +33,8 @@ public final class UserAdmin {
                 .toList();
     }
 
-    /// Whatever else the user could log in with had the old password, and goes.
+    /// Sets the password for the `wanted` mechanisms, and deletes the user's other credentials, which have the old
+    /// password.
     public static void replace(Admin admin, String user, List<ScramMechanism> wanted, String password) {
         List<ScramMechanism> before = mechanisms(admin, user);
         for (ScramMechanism mechanism : wanted) AdminResults.await(set(admin, user, mechanism, password));
@@ -41,7 +42,7 @@ public final class UserAdmin {
             if (!wanted.contains(mechanism)) AdminResults.await(delete(admin, user, mechanism));
     }
 
-    /// The password itself stays here: what is sent was derived from it.
+    /// Sends only the salted hash, never the password.
     public static Future<Void> set(Admin admin, String user, ScramMechanism mechanism, String password) {
         return alter(
                 admin,
@@ -53,10 +54,10 @@ public final class UserAdmin {
         return alter(admin, user, new UserScramCredentialDeletion(user, mechanism));
     }
 
-    /// A request changes one thing of a user, as Kafka has it.
+    /// Kafka allows only one change per user in a request.
     private static Future<Void> alter(Admin admin, String user, UserScramCredentialAlteration change) {
-        Map<String, ? extends Future<Void>> answers =
+        Map<String, ? extends Future<Void>> responses =
                 admin.alterUserScramCredentials(List.of(change)).values();
-        return AdminResults.resultFor(user, answers);
+        return AdminResults.resultFor(user, responses);
     }
 }

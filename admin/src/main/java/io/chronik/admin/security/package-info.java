@@ -1,4 +1,4 @@
-/// Users and rules.
+/// SCRAM users ([UserAdmin]) and lists of ACLs ([ListedAcl]), through Kafka's admin client.
 @NullMarked
 package io.chronik.admin.security;
 

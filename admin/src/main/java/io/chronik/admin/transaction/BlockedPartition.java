@@ -7,8 +7,8 @@ import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/// One partition of an open transaction. `startOffset` is its first record there, null when readers wait for none;
-/// `blockedRecords` counts from that one to the high watermark.
+/// One partition of an open transaction. `startOffset` is the transaction's first record there, or null if it
+/// blocks no consumer. `blockedRecords` counts from that offset to the high watermark.
 public record BlockedPartition(
         String topic, int partition, @Nullable Long startOffset, long blockedRecords) {
     static BlockedPartition of(PartitionTransactions writes, PartitionTransaction write) {
@@ -16,7 +16,7 @@ public record BlockedPartition(
                 write.partition().topic(), write.partition().partition(), write.startOffset(), writes.blockedBy(write));
     }
 
-    /// All of one transaction, by topic and partition.
+    /// All partitions of one transaction, sorted by topic and partition.
     public static List<BlockedPartition> of(PartitionTransactions writes, TransactionDescription transaction) {
         return transaction.topicPartitions().stream()
                 .map(partition -> of(writes, new Writer(transaction.producerId(), partition)))

@@ -28,17 +28,18 @@ final class CoordinatedTransactions {
                 .forEach(partition -> owners.put(new Writer(transaction.producerId(), partition), id)));
     }
 
-    /// Of those listed, the ones that are open. They are asked for one by one: some end meanwhile.
+    /// Describes the open transactions among `listings`. Each result is checked separately, because some
+    /// transactions end in the meantime.
     static CoordinatedTransactions of(Admin admin, Collection<TransactionListing> listings) {
         List<String> ids = listings.stream()
                 .filter(listing -> TransactionStatus.of(listing.state()).isOpen())
                 .map(TransactionListing::transactionalId)
                 .toList();
-        var answers = admin.describeTransactions(ids);
+        var responses = admin.describeTransactions(ids);
         Map<String, TransactionDescription> open = new TreeMap<>();
         for (String id : ids) {
             try {
-                TransactionDescription found = AdminResults.await(answers.description(id));
+                TransactionDescription found = AdminResults.await(responses.description(id));
                 if (TransactionStatus.of(found.state()).isOpen()) {
                     open.put(id, found);
                 }
@@ -51,7 +52,7 @@ final class CoordinatedTransactions {
         return new CoordinatedTransactions(open);
     }
 
-    /// As far as one producer is concerned.
+    /// The open transactions of one producer.
     static CoordinatedTransactions of(Admin admin, long producerId) {
         var options = new ListTransactionsOptions().filterProducerIds(Set.of(producerId));
         return of(admin, AdminResults.await(admin.listTransactions(options).all()));
@@ -61,7 +62,7 @@ final class CoordinatedTransactions {
         return open;
     }
 
-    /// The transactional id with which this will end.
+    /// The transactional ID whose coordinator will end this writer's transaction.
     Optional<String> owner(Writer writer) {
         return Optional.ofNullable(owners.get(writer));
     }

@@ -13,8 +13,8 @@ import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.jspecify.annotations.Nullable;
 
-/// A transaction in a list. A hanging one has no transactional id. `since` and `ageMs` are
-/// null of one that is not open; of a hanging one they count from its producer's last record.
+/// A transaction as a row of a list. A hanging one has no transactional ID, and its `since` and `ageMs` refer to
+/// its producer's last record. Both are null for a transaction that is not open.
 public record ListedTransaction(
         @Nullable String transactionalId,
         TransactionStatus state,
@@ -27,7 +27,7 @@ public record ListedTransaction(
                     ListedTransaction::since, Comparator.nullsLast(Comparator.naturalOrder()))
             .thenComparing(ListedTransaction::transactionalId, Comparator.nullsFirst(Comparator.naturalOrder()));
 
-    /// The open ones first, and of these the oldest.
+    /// Open transactions come first, oldest first.
     static List<ListedTransaction> all(
             Collection<TransactionListing> listings,
             Map<String, TransactionDescription> open,
@@ -96,7 +96,7 @@ public record ListedTransaction(
                 : Long.valueOf(Math.max(0, Duration.between(since, now).toMillis()));
     }
 
-    /// Partitions are asked before the coordinators: see [PartitionTransactions#hanging].
+    /// Queries the partitions before the coordinators, as [PartitionTransactions#hanging] requires.
     public static List<ListedTransaction> ofCluster(Admin admin) {
         PartitionTransactions writes = PartitionTransactions.everywhere(admin);
         var listings = AdminResults.await(admin.listTransactions().all());

@@ -14,12 +14,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 
-/// What is undecided in partitions, as their leaders say. `ends` are the high watermarks.
+/// The open transactions in partitions, as reported by their leaders. `ends` are the high watermarks.
 public record PartitionTransactions(Map<Writer, PartitionTransaction> writes, Map<TopicPartition, Long> ends) {
-    /// Of all partitions where readers of committed records have to stop before the end.
+    /// Covers all partitions whose last stable offset is below the high watermark.
     public static PartitionTransactions everywhere(Admin admin) {
         Set<TopicPartition> led = Topics.leaders(Topics.all(admin)).keySet();
-        // In this order a partition that gets records meanwhile is looked at, rather than missed.
+        // In this order, a partition that receives records in between is inspected rather than missed.
         Map<TopicPartition, Long> stable = new Offsets(admin, IsolationLevel.READ_COMMITTED).endsOfExisting(led);
         Map<TopicPartition, Long> ends = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED).endsOfExisting(led);
         List<TopicPartition> blocked = led.stream()
@@ -28,24 +28,25 @@ public record PartitionTransactions(Map<Writer, PartitionTransaction> writes, Ma
         return new PartitionTransactions(in(admin, blocked), ends);
     }
 
-    /// Without the partitions that nobody answers for.
+    /// Omits partitions whose lookup fails.
     static Map<Writer, PartitionTransaction> in(Admin admin, Collection<TopicPartition> partitions) {
         Map<Writer, PartitionTransaction> writes = new LinkedHashMap<>();
-        var answers = admin.describeProducers(partitions);
+        var responses = admin.describeProducers(partitions);
         for (TopicPartition partition : partitions) {
             try {
-                AdminResults.await(answers.partitionResult(partition)).activeProducers().stream()
+                AdminResults.await(responses.partitionResult(partition)).activeProducers().stream()
                         .flatMap(producer -> PartitionTransaction.of(partition, producer).stream())
                         .forEach(write -> writes.put(write.writer(), write));
             } catch (Failure e) {
-                // The others are worth showing.
+                // Show the other partitions anyway.
             }
         }
         return writes;
     }
 
-    /// Those whose coordinator does not know them. It hears of a partition before that gets a record, and forgets it
-    /// after the end is written there: so what was open before it was asked and still is has no coordinator.
+    /// The transactions that no coordinator knows. A coordinator learns of a partition before its first record is
+    /// written, and forgets it only after the marker is written. So a transaction is hanging if it was open before
+    /// the coordinators were queried, they did not know it, and it is still open afterwards.
     List<PartitionTransaction> hanging(Admin admin, CoordinatedTransactions coordinated) {
         List<PartitionTransaction> unknown = writes.values().stream()
                 .filter(write -> coordinated.owner(write.writer()).isEmpty())
@@ -61,7 +62,8 @@ public record PartitionTransactions(Map<Writer, PartitionTransaction> writes, Ma
                 .toList();
     }
 
-    /// How many records readers of committed ones can't have before `write` is decided: its first and all behind it.
+    /// The number of records that read_committed consumers cannot read until `write` ends: its first record and all
+    /// later ones.
     long blockedBy(PartitionTransaction write) {
         return Math.max(0, ends.getOrDefault(write.partition(), 0L) - write.startOffset());
     }

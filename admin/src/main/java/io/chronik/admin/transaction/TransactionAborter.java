@@ -14,20 +14,20 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 
-/// Aborts open transactions, or with `dryRun` only says whether it would.
+/// Aborts open transactions. With `dryRun`, it only checks that they can be aborted.
 public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
-    /// The time-out of a fencing request is that of the id's next transaction, too: no server takes a long one.
+    /// A fencing request's timeout also becomes the ID's transaction timeout, and brokers reject long ones.
     private static final int LONGEST_TIMEOUT_MS = 60_000;
 
-    /// A client would wait for those that are not there until its time-out.
-    public void checkPartitions(List<TransactionStart> places) {
+    /// Fails for a partition that does not exist, for which the client would retry until its timeout.
+    public void checkPartitions(List<TransactionStart> starts) {
         Map<String, TopicDescription> topics = Topics.named(
-                admin, places.stream().map(TransactionStart::topic).distinct().toList());
-        for (TransactionStart place : places) {
+                admin, starts.stream().map(TransactionStart::topic).distinct().toList());
+        for (TransactionStart start : starts) {
             int count =
-                    AdminResults.resultFor(place.topic(), topics).partitions().size();
-            if (place.partition() >= count) {
-                throw new Failure("topic " + place.topic() + " has no partition " + place.partition()
+                    AdminResults.resultFor(start.topic(), topics).partitions().size();
+            if (start.partition() >= count) {
+                throw new Failure("topic " + start.topic() + " has no partition " + start.partition()
                         + "; its partition count is " + count);
             }
         }
@@ -35,7 +35,7 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
 
     public Future<?> byId(String id, TransactionStatus state) {
         if (state != TransactionStatus.Ongoing) {
-            return refused("no open transaction to abort; its state is " + state);
+            return rejected("no open transaction to abort; its state is " + state);
         }
         if (dryRun) {
             return CompletableFuture.completedFuture(null);
@@ -44,38 +44,39 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
         return admin.fenceProducers(List.of(id), options).all();
     }
 
-    /// Refused when a coordinator knows the transaction: it would be aborted in one partition and not in the others.
-    private Future<?> abort(TransactionStart place) {
-        TopicPartition partition = place.topicPartition();
+    /// Fails if a coordinator knows the transaction, because it would then be aborted in only one of its
+    /// partitions.
+    private Future<?> abort(TransactionStart start) {
+        TopicPartition partition = start.topicPartition();
         var producers = admin.describeProducers(List.of(partition)).partitionResult(partition);
         Optional<PartitionTransaction> found = AdminResults.await(producers).activeProducers().stream()
                 .flatMap(producer -> PartitionTransaction.of(partition, producer).stream())
-                .filter(write -> write.startOffset() == place.startOffset())
+                .filter(write -> write.startOffset() == start.startOffset())
                 .findFirst();
         if (found.isEmpty()) {
-            return refused("no open transaction starts at this offset");
+            return rejected("no open transaction starts at this offset");
         }
         PartitionTransaction write = found.get();
         Optional<String> owner =
                 CoordinatedTransactions.of(admin, write.writer().producerId()).owner(write.writer());
         if (owner.isPresent()) {
-            return refused("the transaction is not hanging; abort it by its transactional ID, " + owner.get());
+            return rejected("the transaction is not hanging; abort it by its transactional ID, " + owner.get());
         }
         return dryRun
                 ? CompletableFuture.completedFuture(null)
                 : admin.abortTransaction(write.abort()).all();
     }
 
-    /// A question that fails on the way is the answer about this one.
-    public Future<?> hanging(TransactionStart place) {
+    /// Aborts a hanging transaction. A failed lookup is returned as a failed future.
+    public Future<?> hanging(TransactionStart start) {
         try {
-            return abort(place);
+            return abort(start);
         } catch (Failure e) {
             return CompletableFuture.failedFuture(e.getCause() == null ? e : e.getCause());
         }
     }
 
-    private static Future<?> refused(String why) {
+    private static Future<?> rejected(String why) {
         return CompletableFuture.failedFuture(new InvalidTxnStateException(why));
     }
 }

@@ -4,7 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 
-/// Where a transaction begins in a partition: `orders:3@1042`. Topic names contain neither sign.
+/// The position at which a transaction starts in a partition, written like `orders:3@1042`. Topic names contain
+/// neither `:` nor `@`.
 public record TransactionStart(String topic, int partition, long startOffset) {
     public static final String SYNTAX = "TOPIC:PARTITION@OFFSET";
 

@@ -3,13 +3,13 @@ package io.chronik.admin.transaction;
 import java.util.Arrays;
 import org.apache.kafka.clients.admin.TransactionState;
 
-/// How a transaction stands, by the names of Kafka's coordinator; they are what people type. The first ones are open:
-/// readers of committed records wait for them.
+/// A transaction's state, spelled as Kafka's coordinator spells it and as users type it. The constants up to
+/// `Hanging` are the open states, which block read_committed consumers.
 public enum TransactionStatus {
     Ongoing,
     PrepareCommit,
     PrepareAbort,
-    /// Open in a partition, and no coordinator knows it: nobody will end it.
+    /// Open in a partition but unknown to every coordinator, so it never ends by itself.
     Hanging,
     CompleteCommit,
     CompleteAbort,

@@ -1,5 +1,6 @@
-/// Open transactions. What their coordinators know (`Coordinated`) is held against what is open in partitions
-/// ([PartitionTransactions]), since only that keeps readers waiting.
+/// Listing and aborting transactions. Hanging transactions are found by comparing what the coordinators know
+/// ([CoordinatedTransactions]) with what is open in the partitions ([PartitionTransactions]), which is what
+/// actually blocks consumers. Start reading at [ListedTransaction].
 @NullMarked
 package io.chronik.admin.transaction;
 

@@ -7,8 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A program of its own, as [NodeRehearsal] is, for an archive with the classes of commands alone: the JVM takes in
-/// the whole archive when it starts, and a node's is larger by half. The node that they ask is another process.
+/// The AOT training run for client commands. They get a cache of their own, because the JVM maps the whole cache at
+/// startup and a node's cache is half again as large. The commands run against a node in a separate process, which
+/// keeps the node's classes out of this cache.
 final class CommandRehearsal {
     private CommandRehearsal() {}
 
@@ -17,8 +18,8 @@ final class CommandRehearsal {
         Path directory = Files.createTempDirectory("chronik-commands");
         TrainingCommands commands = new TrainingCommands(directory);
         Process node = node();
-        try (BufferedReader said = node.inputReader()) {
-            commands.run(address(said));
+        try (BufferedReader output = node.inputReader()) {
+            commands.run(address(output));
         } finally {
             node.outputWriter().close();
             var _ = node.onExit().join();
@@ -41,8 +42,8 @@ final class CommandRehearsal {
                 .start();
     }
 
-    private static String address(BufferedReader said) throws IOException {
-        for (String line; (line = said.readLine()) != null; ) {
+    private static String address(BufferedReader output) throws IOException {
+        for (String line; (line = output.readLine()) != null; ) {
             if (line.startsWith(NodeRehearsal.SERVING)) return line.substring(NodeRehearsal.SERVING.length());
         }
         throw new IOException("the node for the AOT training run did not start");

@@ -26,14 +26,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A program of its own that the launcher runs once per build and JVM, so that the JVM can archive the classes that
-/// a start, a recovery and a fail-over need (`-XX:AOTCacheOutput`): a node by itself, which starts again as if it
-/// had been killed, then a cluster of three that loses one and gets it back, on free ports, and each command
-/// against them. Leaves nothing behind.
+/// The AOT training run for nodes. The launcher runs it once per build and JVM with `-XX:AOTCacheOutput`, so that
+/// the JVM caches the classes needed for startup, crash recovery and failover.
+///
+/// It runs a single node, restarts it from files that look like a crash, and then runs a three-node cluster that
+/// loses a node and gets it back. It runs the [TrainingCommands] against each. It uses free ports and a temporary
+/// directory, which it deletes.
 final class NodeRehearsal {
     private static final List<String> SETTINGS =
             List.of("num.partitions=1", "offsets.topic.num.partitions=1", "group.initial.rebalance.delay.ms=0");
-    /// The argument with which there is only a node, for the commands of another process.
+    /// With this argument, only a single node runs, as the server for a [CommandRehearsal].
     static final String SERVE = "serve";
 
     static final String SERVING = "serving at ";
@@ -58,8 +60,8 @@ final class NodeRehearsal {
             if (List.of(args).contains(SERVE)) {
                 rehearsal.serve();
             } else {
-                rehearsal.alone();
-                rehearsal.together();
+                rehearsal.trainSingleNode();
+                rehearsal.trainCluster();
             }
         } finally {
             delete(directory);
@@ -67,41 +69,41 @@ final class NodeRehearsal {
         System.exit(0);
     }
 
-    private static NodeConfig configAlone(Path data) {
+    private static NodeConfig singleNodeConfig(Path data) {
         return config(new StartFlags(data, ANY_PORT, ANY_PORT, ANY_PORT, null, null, null, null));
     }
 
-    private static Node startAlone(Path data) {
-        return Node.start(configAlone(data), _ -> Runtime.getRuntime().halt(1));
+    private static Node startSingleNode(Path data) {
+        return Node.start(singleNodeConfig(data), _ -> Runtime.getRuntime().halt(1));
     }
 
-    /// Says where the node is, and ends with its input.
+    /// Prints the node's address, and runs until standard input is closed.
     private void serve() throws IOException {
-        try (Node node = startAlone(directory.resolve("alone"))) {
+        try (Node node = startSingleNode(directory.resolve("alone"))) {
             System.out.println(SERVING + bootstrap(node));
             while (System.in.read() >= 0) {
-                // Nobody says anything.
+                // Only the end of the input matters.
             }
         }
     }
 
-    private void alone() throws IOException {
+    private void trainSingleNode() throws IOException {
         TrainingCommands.command("start", "--help");
         Path data = directory.resolve("alone");
         Path killed = directory.resolve("killed");
-        try (Node node = startAlone(data)) {
+        try (Node node = startSingleNode(data)) {
             commands.run(bootstrap(node));
             TrainingCrash.leave(bootstrap(node), data, killed);
         }
-        NodeProcess.rehearse(configAlone(data));
+        NodeProcess.rehearse(singleNodeConfig(data));
         recover(killed);
     }
 
-    /// The files were copied while they changed, so a node may refuse them.
+    /// The files were copied while they were being written, so the node may reject them.
     private static void recover(Path killed) {
         try {
             Node.start(
-                            configAlone(killed),
+                            singleNodeConfig(killed),
                             failure -> System.err.println("AOT training: the recovered node failed: " + failure))
                     .close();
         } catch (RuntimeException e) {
@@ -109,16 +111,16 @@ final class NodeRehearsal {
         }
     }
 
-    /// What goes wrong here costs only the classes that are not archived.
-    private void together() {
+    /// A failure here is not fatal: it only leaves some classes out of the cache.
+    private void trainCluster() {
         Queue<Node> nodes = new ConcurrentLinkedQueue<>();
         try {
             List<Integer> ports = freePorts();
-            String founders = IntStream.rangeClosed(1, NODES)
+            String initialVoters = IntStream.rangeClosed(1, NODES)
                     .mapToObj(id -> id + "@127.0.0.1:" + ports.get(id - 1))
                     .collect(Collectors.joining(","));
             CompletableFuture<?>[] starting = IntStream.rangeClosed(1, NODES)
-                    .mapToObj(id -> inThread(() -> nodes.add(start(id, founders, ports.get(id - 1)))))
+                    .mapToObj(id -> inThread(() -> nodes.add(start(id, initialVoters, ports.get(id - 1)))))
                     .toArray(CompletableFuture[]::new);
             CompletableFuture.allOf(starting)
                     .orTimeout(FORMING_SECONDS, TimeUnit.SECONDS)
@@ -128,7 +130,7 @@ final class NodeRehearsal {
             int id = lost.context().config().nodeId();
             lost.close();
             commands.runWithoutOne(bootstrap(nodes.element()));
-            inThread(() -> nodes.add(start(id, founders, ports.get(id - 1))))
+            inThread(() -> nodes.add(start(id, initialVoters, ports.get(id - 1))))
                     .orTimeout(FORMING_SECONDS, TimeUnit.SECONDS)
                     .join();
         } catch (IOException | RuntimeException e) {
@@ -145,7 +147,7 @@ final class NodeRehearsal {
         }
     }
 
-    private Node start(int id, String founders, int internalPort) {
+    private Node start(int id, String initialVoters, int internalPort) {
         NodeConfig config = config(new StartFlags(
                 directory.resolve("node-" + id),
                 ANY_PORT,
@@ -153,7 +155,7 @@ final class NodeRehearsal {
                 ANY_PORT,
                 null,
                 id,
-                founders,
+                initialVoters,
                 null));
         return Node.start(config, failure -> System.err.println("AOT training: node " + id + " failed: " + failure));
     }
@@ -167,7 +169,7 @@ final class NodeRehearsal {
                 task, asynchronous -> Thread.ofPlatform().start(asynchronous));
     }
 
-    /// Somebody may take one before a node does: then the cluster does not form.
+    /// Another process may take a port before the node binds it. The cluster run then fails.
     private static List<Integer> freePorts() throws IOException {
         List<ServerSocket> held = new ArrayList<>();
         try {
@@ -182,7 +184,7 @@ final class NodeRehearsal {
         return "127.0.0.1:" + node.ports().values().iterator().next();
     }
 
-    /// A node that was late may still write there: what is left is not worth the archive.
+    /// A node that started late may still be writing here. Leftover files are no reason to lose the cache.
     private static void delete(Path directory) {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -7,7 +7,7 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The commands whose classes are worth archiving, run in this process. `directory` is for their files.
+/// Runs, in this process, the commands whose classes belong in the AOT cache. `directory` holds their input file.
 record TrainingCommands(Path directory) {
     void run(String bootstrap) throws IOException {
         Path input = Files.writeString(input(), "k:v\nk:w\n");
@@ -26,7 +26,7 @@ record TrainingCommands(Path directory) {
         command("completion", "names", "topics", "-b", bootstrap);
     }
 
-    /// Against a cluster that has lost a node.
+    /// Runs commands against a cluster that has lost a node.
     void runWithoutOne(String bootstrap) {
         command("produce", "t", "-f", input().toString(), "-b", bootstrap);
         command("consume", "t", "-g", "g", "-n", "1", "-b", bootstrap);

@@ -12,23 +12,23 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/// What a [NodeRehearsal] starts a node on to have the classes of a recovery: the files of one that was killed under
-/// load.
+/// Produces a data directory that looks as if its node was killed under load, so that a [NodeRehearsal] loads the
+/// classes of crash recovery.
 final class TrainingCrash {
     private static final String TOPIC = "busy";
     private static final int PARTITIONS = 2;
 
-    /// Enough for a commit journal.
+    /// Enough small appends for the node to create a commit journal.
     private static final int SMALL_ROUNDS = 300;
 
-    /// Enough for logs that are written past the page cache.
+    /// Enough large appends for the logs to switch to direct I/O.
     private static final int LARGE_ROUNDS = 8;
 
     private static final int LARGE_BYTES = 400_000;
 
     private TrainingCrash() {}
 
-    /// Keeps the node at `bootstrap` busy, and copies its `data` while it runs.
+    /// Produces to the node at `bootstrap`, and copies its `data` directory while it is still running.
     static void leave(String bootstrap, Path data, Path copy) throws IOException {
         TrainingCommands.command("topic", "create", TOPIC, "-p", Integer.toString(PARTITIONS), "-b", bootstrap);
         Map<String, Object> settings = Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
@@ -50,7 +50,7 @@ final class TrainingCrash {
             if (!Files.isDirectory(to)) return;
             for (Path each : list(from)) copy(each, to.resolve(each.getFileName()));
         } catch (NoSuchFileException renamedMeanwhile) {
-            // A kill leaves such gaps, too.
+            // A real crash can leave files missing too.
         }
     }
 

@@ -2,10 +2,10 @@ package io.chronik.cli.client;
 
 import java.nio.file.Path;
 
-/// A command for the administrator that `chronik security init` has made: unless somebody names other properties, it
-/// comes as that one when the files are below the directory that it is started in.
+/// A command that authenticates as the administrator created by `chronik security init`, if that administrator's
+/// files are under the working directory and the user passed no other client properties.
 public abstract class AdministratorCommand extends ClientCommand {
-    /// Where the files are when nobody says otherwise.
+    /// The default directory for the CA and the administrator's files.
     public static final String DIRECTORY = "chronik-security";
 
     public static final String PROPERTIES = "admin.properties";

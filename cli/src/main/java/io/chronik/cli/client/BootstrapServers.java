@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.utils.Utils;
 
-/// The nodes to connect to first, as somebody wrote them. `origin` is where, for messages.
+/// The bootstrap servers as the user wrote them. `origin` names the option, variable or file, for error messages.
 record BootstrapServers(String origin, String text) {
     private static final int CONNECT_TIMEOUT_MS = 3_000;
 
-    /// HOST:PORT texts that Kafka's clients take.
+    /// The addresses as HOST:PORT, in the form that Kafka clients accept.
     ///
-    /// @throws IllegalArgumentException with what is wrong and what is right, in one line
+    /// @throws IllegalArgumentException with a one-line message that shows the correct form
     List<String> addresses() {
         List<String> addresses = new ArrayList<>();
         for (String part : text.strip().split("\\s*,\\s*", -1)) {
-            if (part.isEmpty()) continue; // a comma too many
+            if (part.isEmpty()) continue; // Tolerate an extra comma.
             if (Utils.getHost(part) == null || Utils.getPort(part) == null)
                 throw new IllegalArgumentException(origin + " " + text + ": " + problem(part));
             int port = Utils.getPort(part);
@@ -43,8 +43,9 @@ record BootstrapServers(String origin, String text) {
         return part + " is not HOST:PORT, for example localhost:9092";
     }
 
-    /// Kafka's clients try a refused connection again until their timeout; a person wants to know at once. `mismatch`
-    /// gets each new connection with its host name, and says why the client cannot use that listener.
+    /// Fails unless at least one address has a usable listener. Kafka clients retry a refused connection until
+    /// their timeout, but a user wants to know immediately. `mismatch` receives each new connection and its host
+    /// name, and returns the reason if the client cannot use that listener.
     void requireListener(BiFunction<Socket, String, Optional<String>> mismatch) {
         List<String> reasons = new ArrayList<>();
         List<String> mismatches = new ArrayList<>();

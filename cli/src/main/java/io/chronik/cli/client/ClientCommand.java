@@ -6,7 +6,8 @@ import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Mixin;
 
-/// A command that talks to a cluster through the admin client. Returns its exit code: 0, or 1 when any item failed.
+/// The base class of commands that use Kafka's admin client. It adds the connection and output options, and opens
+/// and closes the client. `run` returns the exit code: 0, or 1 if any item failed.
 public abstract class ClientCommand implements Callable<Integer> {
     @Mixin
     protected final ConnectionOptions connection = new ConnectionOptions();
@@ -26,7 +27,7 @@ public abstract class ClientCommand implements Callable<Integer> {
         }
     }
 
-    /// Throws `ParameterException` for options that make no sense together, before anything is connected.
+    /// Validates the options before connecting. Throws `ParameterException` for an invalid combination.
     protected void checkUsage() {}
 
     protected abstract int run(Admin admin);

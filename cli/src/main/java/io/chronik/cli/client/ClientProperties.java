@@ -22,13 +22,13 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/// Properties that a person gave for the Kafka client, with the place of each. The clients pass over names that they
-/// do not know, and then talk to another cluster than was meant: so a name with a slip in it is a failure.
+/// The Kafka client properties that the user supplied, each with the place where it was set. Kafka clients ignore
+/// unknown names and might then connect to the wrong cluster, so a misspelled name is an error here.
 final class ClientProperties {
     private record Property(String value, String place) {}
 
-    /// What clients that are built on librdkafka call it.
-    private static final Map<String, String> ELSEWHERE = Map.of(
+    /// librdkafka's property names, and their equivalents in the Java client.
+    private static final Map<String, String> LIBRDKAFKA_NAMES = Map.of(
             "metadata.broker.list", "bootstrap.servers",
             "sasl.mechanisms", "sasl.mechanism",
             "sasl.username", "sasl.jaas.config",
@@ -56,9 +56,9 @@ final class ClientProperties {
         if (!problems.isEmpty()) throw new Failure(String.join("; ", problems));
     }
 
-    /// Wins over what was there before.
+    /// Overrides any earlier value.
     ///
-    /// @throws IllegalArgumentException for a name with a slip in it, or a value that can not be
+    /// @throws IllegalArgumentException if the name is misspelled or the value is invalid
     void put(String name, String value, String place) {
         problem(name.strip(), value).ifPresent(problem -> {
             throw new IllegalArgumentException(place + " " + name + ": " + problem);
@@ -121,9 +121,10 @@ final class ClientProperties {
         }
     }
 
-    /// The name that `written`, which nobody knows, is a slip of. Others stay: plug-ins have names of their own.
+    /// The known name of which `written` is probably a misspelling. Other unknown names are allowed, because
+    /// plugins define their own properties.
     private static Optional<String> meant(String written) {
-        if (ELSEWHERE.containsKey(written)) return Optional.ofNullable(ELSEWHERE.get(written));
+        if (LIBRDKAFKA_NAMES.containsKey(written)) return Optional.ofNullable(LIBRDKAFKA_NAMES.get(written));
         String dotted = written.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
         return Stream.of(AdminClientConfig.configNames(), ProducerConfig.configNames(), ConsumerConfig.configNames())
                 .flatMap(Set::stream)

@@ -10,7 +10,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// A command that only groups others (`topic`, `group`): alone it is a usage error that shows what there is.
+/// A command that only groups subcommands, such as `topic`. Running it without one is a usage error that lists
+/// them.
 @Command(subcommands = HelpCommand.class)
 public abstract class CommandGroup implements Runnable {
     @Spec
@@ -27,8 +28,8 @@ public abstract class CommandGroup implements Runnable {
         this.subcommands = List.of(subcommands);
     }
 
-    /// The model of any command, for the arguments that follow its name. A model costs start-up time, so of a noun's
-    /// verbs only the one that is named gets one, and all when none is.
+    /// Builds the picocli model of any command, given the arguments that follow its name. Building a model costs
+    /// start time, so a group gets only the subcommand that the arguments name, or all of them if they name none.
     public static CommandLine model(Object command, List<String> following) {
         CommandLine line = new CommandLine(command);
         if (!(command instanceof CommandGroup group)) return line;
@@ -54,7 +55,7 @@ public abstract class CommandGroup implements Runnable {
                 spec.commandLine(), "missing command; choose one of: " + String.join(", ", commands(spec)));
     }
 
-    /// The names of its commands, without aliases.
+    /// The names of the visible subcommands, without aliases.
     public static List<String> commands(CommandSpec spec) {
         return spec.subcommands().values().stream()
                 .filter(command -> !command.getCommandSpec().usageMessage().hidden())

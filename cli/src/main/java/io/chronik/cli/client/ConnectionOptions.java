@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Where the cluster is and how to talk to it: the options that all client commands share.
+/// The connection options that all client commands share. Combines them with the environment into Kafka client
+/// properties.
 public final class ConnectionOptions {
     /// The bootstrap address when neither the option nor the environment names one.
     public static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
@@ -57,16 +58,16 @@ public final class ConnectionOptions {
             description = "Request timeout in seconds (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds = 15;
 
-    /// The file that counts when nobody names one, if it is there.
-    private @Nullable Path usualFile;
+    /// The properties file to use, if it exists, when the user names none.
+    private @Nullable Path defaultFile;
 
     /// A command may make several clients; one check is enough.
     private volatile boolean protocolChecked;
 
-    /// Takes the properties in `file`, if there is such a file, when neither the command line nor the environment names
-    /// one.
+    /// Reads client properties from `file`, if it exists, unless the command line or the environment names another
+    /// file.
     public void useByDefault(Path file) {
-        usualFile = file;
+        defaultFile = file;
     }
 
     public int timeoutMs() {
@@ -83,7 +84,7 @@ public final class ConnectionOptions {
         ClientProperties given = given(System.getenv());
         SecurityPropertiesCheck.of(given);
         BootstrapServers nodes = bootstrap(given, System.getenv());
-        Map<String, Object> all = usualProperties();
+        Map<String, Object> all = defaultProperties();
         Map<String, String> values = withReadableKey(given.values());
         all.putAll(values);
         all.put(BOOTSTRAP_PROPERTY, String.join(",", addresses(nodes)));
@@ -101,7 +102,7 @@ public final class ConnectionOptions {
         }
     }
 
-    private Map<String, Object> usualProperties() {
+    private Map<String, Object> defaultProperties() {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("client.id", "chronik-cli");
         all.put("default.api.timeout.ms", timeoutMs());
@@ -112,7 +113,7 @@ public final class ConnectionOptions {
         return all;
     }
 
-    /// Whether the command comes by TLS.
+    /// Whether the command connects with TLS.
     public boolean isEncrypted() {
         return given(System.getenv())
                 .values()
@@ -120,9 +121,9 @@ public final class ConnectionOptions {
                 .endsWith("SSL");
     }
 
-    /// For a client that comes to one node without TLS and without a name.
+    /// The properties for a plaintext, unauthenticated connection to one node.
     public Map<String, Object> plainProperties(Node node) {
-        Map<String, Object> all = usualProperties();
+        Map<String, Object> all = defaultProperties();
         all.put(BOOTSTRAP_PROPERTY, address(node));
         return all;
     }
@@ -132,7 +133,7 @@ public final class ConnectionOptions {
         return Utils.formatAddress(node.host(), node.port());
     }
 
-    /// Later ones win: the file, then `-X`.
+    /// The properties from the file, overridden by those from `-X`.
     ClientProperties given(Map<String, String> environment) {
         ClientProperties given = new ClientProperties();
         String named = environment.getOrDefault(FILE_VARIABLE, "");
@@ -140,8 +141,8 @@ public final class ConnectionOptions {
             given.readFile(propertiesFile);
         } else if (!named.isBlank()) {
             given.readFile(Path.of(named.strip()));
-        } else if (usualFile != null && Files.exists(usualFile)) {
-            given.readFile(usualFile);
+        } else if (defaultFile != null && Files.exists(defaultFile)) {
+            given.readFile(defaultFile);
         }
         try {
             properties.forEach((name, value) -> given.put(name, value, "-X"));
@@ -152,8 +153,8 @@ public final class ConnectionOptions {
         return given;
     }
 
-    /// What the command line says counts more than a file that it names, and that more than the environment, where an
-    /// address counts more than a file.
+    /// In order of precedence: `-X`, `-b`, the file of `--command-config`, `CHRONIK_BOOTSTRAP`, any other
+    /// properties file, and the default.
     BootstrapServers bootstrap(ClientProperties given, Map<String, String> environment) {
         String property = given.values().get(BOOTSTRAP_PROPERTY);
         String variable = environment.get(VARIABLE);

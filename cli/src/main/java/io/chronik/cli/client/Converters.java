@@ -11,7 +11,7 @@ import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Values of options, for picocli.
+/// picocli converters for option values.
 public final class Converters {
     private Converters() {}
 

@@ -17,24 +17,24 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// What became of each item of a command that works on several: printed as `TOPIC  STATUS`, with a line on stderr for
-/// each that failed. Any failed item makes the command fail.
+/// Collects the result for each item of a command that works on several, such as `topic delete a b`. Prints a table
+/// like `TOPIC  STATUS`, and a line on standard error for each failure. The command fails if any item failed.
 public final class ItemResults {
     /// One item. `status` is `ok` (or what a dry run would do), or `failed`.
-    private record Item(String name, String status, Optional<ItemError> refusal) {}
+    private record Item(String name, String status, Optional<ItemError> error) {}
 
-    /// `error` is its name in the protocol, `reason` the line for people.
+    /// `error` is Kafka's error name, and `reason` is the line to show to the user.
     private record ItemError(String error, String message, String reason) {}
 
     private final Admin admin;
-    private final NotFound.Kind noun;
+    private final NotFound.Kind kind;
     private final List<Item> items = new ArrayList<>();
-    private @Nullable Throwable unanswered;
+    private @Nullable Throwable noResponse;
 
-    /// `noun` is what the items are; `admin` is asked for near names when one does not exist.
-    public ItemResults(Admin admin, NotFound.Kind noun) {
+    /// `kind` is the type of the items. `admin` is used to suggest similar names for an item that does not exist.
+    public ItemResults(Admin admin, NotFound.Kind kind) {
         this.admin = admin;
-        this.noun = noun;
+        this.kind = kind;
     }
 
     private void ok(String name, String status) {
@@ -43,15 +43,15 @@ public final class ItemResults {
 
     private void failed(String name, Throwable cause) {
         if (!NotFound.isErrorResponse(cause)) {
-            unanswered = cause;
+            noResponse = cause;
         }
-        String reason = NotFound.reason(admin, noun, name, cause);
-        String message = NotFound.isNotFound(noun, cause) ? reason : String.valueOf(cause.getMessage());
-        ItemError refusal = new ItemError(Errors.forException(cause).name(), message, reason);
-        items.add(new Item(name, "failed", Optional.of(refusal)));
+        String reason = NotFound.reason(admin, kind, name, cause);
+        String message = NotFound.isNotFound(kind, cause) ? reason : String.valueOf(cause.getMessage());
+        ItemError error = new ItemError(Errors.forException(cause).name(), message, reason);
+        items.add(new Item(name, "failed", Optional.of(error)));
     }
 
-    /// Waits for the answer about `name`; gives whether it was a success.
+    /// Waits for the result for `name`, records it, and returns whether it succeeded.
     public boolean await(String name, Future<?> answer, String statusWhenOk) {
         try {
             answer.get();
@@ -66,7 +66,7 @@ public final class ItemResults {
         }
     }
 
-    /// Waits for the answer about `name`; records it only when it is a failure.
+    /// Like [#await], but records only a failure.
     public boolean succeeds(String name, Future<?> answer) {
         boolean success = await(name, answer, "");
         if (success) {
@@ -75,44 +75,45 @@ public final class ItemResults {
         return success;
     }
 
-    /// Items that failed with `error` count as done, with `status`.
+    /// Gives `status` to the items that failed with `error`, and counts them as successful.
     public void treatAsSuccess(String error, String status) {
         items.replaceAll(item ->
-                item.refusal().filter(refusal -> refusal.error().equals(error)).isPresent()
+                item.error().filter(failure -> failure.error().equals(error)).isPresent()
                         ? new Item(item.name(), status, Optional.empty())
                         : item);
     }
 
-    /// Waits for all, in the order of `names`.
-    public void awaitAll(Collection<String> names, Map<String, ? extends Future<?>> answers, String statusWhenOk) {
+    /// Waits for all results, in the order of `names`.
+    public void awaitAll(Collection<String> names, Map<String, ? extends Future<?>> responses, String statusWhenOk) {
         for (String name : names) {
-            Future<?> answer = answers.get(name);
+            Future<?> answer = responses.get(name);
             if (answer != null) {
                 await(name, answer, statusWhenOk);
             }
         }
     }
 
-    /// Prints all items and gives the exit code. A time-out is a `Failure`: it says who did not answer.
+    /// Prints all items and returns the exit code. Throws a `Failure` if a request got no response, so that the
+    /// timeout is diagnosed.
     public int show(Output output) {
         List<Map<String, Object>> rows = new ArrayList<>();
-        Table table = new Table(noun.name().toUpperCase(Locale.ROOT), "STATUS");
+        Table table = new Table(kind.name().toUpperCase(Locale.ROOT), "STATUS");
         for (Item item : items) {
             Map<String, Object> row = new java.util.LinkedHashMap<>();
-            row.put(noun.name(), item.name());
+            row.put(kind.name(), item.name());
             row.put("status", item.status());
-            row.put("error", item.refusal().map(ItemError::error));
-            row.put("message", item.refusal().map(ItemError::message));
+            row.put("error", item.error().map(ItemError::error));
+            row.put("message", item.error().map(ItemError::message));
             rows.add(row);
-            table.row(item.name(), item.refusal().map(ItemError::error).orElse(item.status()));
+            table.row(item.name(), item.error().map(ItemError::error).orElse(item.status()));
         }
         output.show(rows, table::print);
-        if (unanswered != null) {
-            throw new Failure(AdminResults.reason(unanswered), unanswered);
+        if (noResponse != null) {
+            throw new Failure(AdminResults.reason(noResponse), noResponse);
         }
-        List<ItemError> refusals =
-                items.stream().map(Item::refusal).flatMap(Optional::stream).toList();
-        refusals.forEach(refusal -> output.warn(refusal.reason()));
-        return refusals.isEmpty() ? 0 : 1;
+        List<ItemError> errors =
+                items.stream().map(Item::error).flatMap(Optional::stream).toList();
+        errors.forEach(error -> output.warn(error.reason()));
+        return errors.isEmpty() ? 0 : 1;
     }
 }

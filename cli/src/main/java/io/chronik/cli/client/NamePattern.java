@@ -4,11 +4,11 @@ import io.chronik.admin.Failure;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// The expressions that commands take for whole names.
+/// Compiles the regular expressions that commands match against whole names.
 public final class NamePattern {
     private NamePattern() {}
 
-    /// A `Failure` when it is none.
+    /// Throws a `Failure` if the expression is invalid.
     public static Pattern of(String expression) {
         try {
             return Pattern.compile(expression);

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// The check begins as the client itself would, so a correct configuration costs one request and leaves no warning in
 /// the node's log. It reports only what a second connection has confirmed, and leaves everything else to the client.
 final class ProtocolCheck {
-    private static final int PATIENCE_MS = 1_500;
+    private static final int TIMEOUT_MS = 1_500;
     /// Versions that every broker since Kafka 1.0 supports.
     private static final short METADATA_VERSION = 4;
     private static final short HANDSHAKE_VERSION = 1;
@@ -56,7 +56,8 @@ final class ProtocolCheck {
         return address + " does not use TLS; set security.protocol to PLAINTEXT or SASL_PLAINTEXT";
     }
 
-    /// What is wrong, in one line. `connected` is a new connection to `host`, which this uses up.
+    /// Describes the mismatch in one line, if there is one. `connected` is a new connection to `host`, which this
+    /// closes.
     Optional<String> mismatch(Socket connected, String host) {
         int port = connected.getPort();
         String address = host + ":" + port;
@@ -92,7 +93,7 @@ final class ProtocolCheck {
 
     private static Socket established(Socket connected, String host, @Nullable SSLSocketFactory tls)
             throws IOException {
-        connected.setSoTimeout(PATIENCE_MS);
+        connected.setSoTimeout(TIMEOUT_MS);
         connected.setTcpNoDelay(true);
         if (tls == null) return connected;
         SSLSocket socket = (SSLSocket) tls.createSocket(connected, host, connected.getPort(), true);
@@ -127,7 +128,7 @@ final class ProtocolCheck {
         AbstractRequest request =
                 new SaslHandshakeRequest(new SaslHandshakeRequestData().setMechanism("NONE"), HANDSHAKE_VERSION);
         try (Socket plain = new Socket()) {
-            plain.connect(closed.getRemoteSocketAddress(), PATIENCE_MS);
+            plain.connect(closed.getRemoteSocketAddress(), TIMEOUT_MS);
             var response = (SaslHandshakeResponse) RawRequest.call(established(plain, host, tls), request);
             if (response.error() != Errors.UNSUPPORTED_SASL_MECHANISM) return Optional.empty();
             return Optional.of(

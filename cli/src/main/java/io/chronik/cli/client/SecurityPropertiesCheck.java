@@ -15,8 +15,8 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.JaasContext;
 
-/// What is wrong with the properties for TLS and a login, found before a client finds it: the clients pass over some of
-/// it and then come as somebody else than was meant, and say of the rest what a stack trace says.
+/// Validates the TLS and SASL properties before a client is created. Kafka clients silently ignore some mistakes
+/// and then connect under the wrong identity, and they report others only with a stack trace.
 final class SecurityPropertiesCheck {
     private static final String PROTOCOL = "security.protocol";
     private static final int BEGINNING_BYTES = 4_096;
@@ -30,17 +30,17 @@ final class SecurityPropertiesCheck {
         this.values = properties.values();
     }
 
-    /// @throws Failure that names each problem with its place, and no secret
+    /// @throws Failure listing each problem and where the property was set, without revealing secrets
     static void of(ClientProperties properties) {
         SecurityPropertiesCheck check = new SecurityPropertiesCheck(properties);
         check.checkProtocol();
-        check.checkLogin();
+        check.checkSasl();
         check.checkStore("truststore", SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG);
         check.checkStore("keystore", SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG);
         if (!check.problems.isEmpty()) throw new Failure(String.join("; ", check.problems));
     }
 
-    /// Without it, everything else about TLS and logins is passed over.
+    /// Without `security.protocol`, the client ignores all other TLS and SASL properties.
     private void checkProtocol() {
         if (values.containsKey(PROTOCOL)) return;
         boolean encrypts = values.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
@@ -58,18 +58,18 @@ final class SecurityPropertiesCheck {
         }
     }
 
-    private void checkLogin() {
-        String login = values.get(SaslConfigs.SASL_JAAS_CONFIG);
-        if (!values.getOrDefault(PROTOCOL, "").startsWith("SASL_") || login == null) return;
-        if (!values.containsKey(SaslConfigs.SASL_MECHANISM) && !login.contains("Krb5")) {
+    private void checkSasl() {
+        String jaasConfig = values.get(SaslConfigs.SASL_JAAS_CONFIG);
+        if (!values.getOrDefault(PROTOCOL, "").startsWith("SASL_") || jaasConfig == null) return;
+        if (!values.containsKey(SaslConfigs.SASL_MECHANISM) && !jaasConfig.contains("Krb5")) {
             add(
                     SaslConfigs.SASL_JAAS_CONFIG,
                     "requires " + SaslConfigs.SASL_MECHANISM + ", for example SCRAM-SHA-512; add that property");
         }
         try {
-            var _ = JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(login)));
+            var _ = JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(jaasConfig)));
         } catch (IllegalArgumentException | KafkaException e) {
-            // What is quoted there may be a part of the password.
+            // The quoted part of the message may contain a piece of the password.
             String cause = String.valueOf(e.getMessage()).replaceAll("'.*'", "a word");
             add(
                     SaslConfigs.SASL_JAAS_CONFIG,

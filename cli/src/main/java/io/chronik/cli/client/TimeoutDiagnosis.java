@@ -15,15 +15,15 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
-/// Finds out after a time-out whose answer is missing. The clients do not say: they ask a first node where all are, and
-/// then wait for an address that the cluster has named and that nobody answers at.
+/// Finds the cause of a client timeout. Kafka clients do not report it: they get the node list from a bootstrap
+/// server, and then wait on an advertised address that may be unreachable.
 public final class TimeoutDiagnosis {
-    private static final int PATIENCE_MS = 1_500;
+    private static final int TIMEOUT_MS = 1_500;
     private static final short VERSION = 0;
 
     private TimeoutDiagnosis() {}
 
-    /// Whether `error` comes from a time-out of the Kafka clients.
+    /// Whether `error` was caused by a Kafka client timeout.
     public static boolean isTimeout(Throwable error) {
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof TimeoutException) {
@@ -33,7 +33,7 @@ public final class TimeoutDiagnosis {
         return false;
     }
 
-    /// One line that names the address, found out in a few seconds.
+    /// A one-line explanation that names the address. Takes a few seconds at most.
     public static String reason(ConnectionOptions connection) {
         Map<String, Object> properties;
         try {
@@ -44,7 +44,7 @@ public final class TimeoutDiagnosis {
         String bootstrap = String.valueOf(properties.get("bootstrap.servers"));
         String slow = "timeout: no response from " + bootstrap + " within " + connection.timeoutMs() / 1_000
                 + " s; increase --timeout to wait longer";
-        // Who they are is asked without TLS and without a name.
+        // The node list can only be requested here over an unauthenticated plaintext connection.
         return switch (String.valueOf(properties.getOrDefault("security.protocol", "PLAINTEXT"))) {
             case "PLAINTEXT" -> unreachable(bootstrap).orElse(slow);
             case "SSL", "SASL_SSL" -> withoutTls(bootstrap).orElse(slow);
@@ -52,14 +52,14 @@ public final class TimeoutDiagnosis {
         };
     }
 
-    /// A node that is asked for TLS and has none closes the connection without a word, and the clients try again.
+    /// A plaintext listener closes a TLS connection without a response, and Kafka clients then retry.
     private static Optional<String> withoutTls(String bootstrap) {
         for (InetSocketAddress address : addresses(bootstrap)) {
             try {
                 if (certificates(address).isEmpty())
                     return Optional.of(ProtocolCheck.noTls(address.getHostString() + ":" + address.getPort()));
             } catch (IOException e) {
-                // The next one may answer.
+                // Try the next address.
             }
         }
         return Optional.empty();
@@ -101,8 +101,8 @@ public final class TimeoutDiagnosis {
     private static List<Node> nodes(InetSocketAddress address) throws IOException {
         var request = new DescribeClusterRequest.Builder(new DescribeClusterRequestData()).build(VERSION);
         try (Socket socket = new Socket()) {
-            socket.setSoTimeout(PATIENCE_MS);
-            socket.connect(address, PATIENCE_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
+            socket.connect(address, TIMEOUT_MS);
             return List.copyOf(((DescribeClusterResponse) RawRequest.call(socket, request))
                     .nodes()
                     .values());
@@ -112,7 +112,7 @@ public final class TimeoutDiagnosis {
     private static Optional<String> unreachable(Node node) {
         String address = node.host() + ":" + node.port();
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(node.host(), node.port()), PATIENCE_MS);
+            socket.connect(new InetSocketAddress(node.host(), node.port()), TIMEOUT_MS);
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("cannot connect to node " + node.id() + " at " + address + " (" + e.getMessage()

@@ -14,50 +14,50 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Looks at how a server takes connections, and which certificates it shows. It believes anybody, so nothing is ever
-/// sent behind the handshake.
+/// Finds out whether a listener uses TLS and which certificates it presents. It trusts every certificate, so it
+/// never sends anything after the handshake.
 public final class TlsProbe {
-    private static final int PATIENCE_MS = 3_000;
+    private static final int TIMEOUT_MS = 3_000;
 
-    /// ApiVersions of version 0, which every node answers before anything else.
-    private static final byte[] QUESTION = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, -1, -1};
+    /// An ApiVersions v0 request, which every broker answers before authentication.
+    private static final byte[] API_VERSIONS_REQUEST = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, -1, -1};
 
     private TlsProbe() {}
 
-    /// The server's own certificate first; empty when it does not speak TLS.
+    /// The server's certificate chain, leaf first. Empty if the listener does not use TLS.
     ///
-    /// @throws IOException when it can not be reached, or does not say a word
+    /// @throws IOException if the server is unreachable or does not respond
     public static List<X509Certificate> certificates(String host, int port) throws IOException {
-        RecordingTrustManager witness = new RecordingTrustManager();
+        RecordingTrustManager recorder = new RecordingTrustManager();
         try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(host, port), PATIENCE_MS);
-            plain.setSoTimeout(PATIENCE_MS);
+            plain.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
+            plain.setSoTimeout(TIMEOUT_MS);
             try (SSLSocket socket =
-                    (SSLSocket) context(witness).getSocketFactory().createSocket(plain, host, port, true)) {
+                    (SSLSocket) context(recorder).getSocketFactory().createSocket(plain, host, port, true)) {
                 socket.startHandshake();
             } catch (SSLException | EOFException e) {
-                // It speaks something else, or wants to see a certificate first.
+                // The listener does not use TLS, or it requires a client certificate.
             }
         }
-        return witness.shown == null ? List.of() : List.of(witness.shown);
+        return recorder.presented == null ? List.of() : List.of(recorder.presented);
     }
 
-    /// Whether a Kafka client that comes without TLS has an answer.
+    /// Whether the listener responds to a plaintext Kafka request.
     public static boolean acceptsPlaintext(String host, int port) {
         try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(host, port), PATIENCE_MS);
-            plain.setSoTimeout(PATIENCE_MS);
-            plain.getOutputStream().write(QUESTION);
+            plain.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
+            plain.setSoTimeout(TIMEOUT_MS);
+            plain.getOutputStream().write(API_VERSIONS_REQUEST);
             return plain.getInputStream().read() == 0; // The first byte of a size; that of a TLS alert is 21.
         } catch (IOException refused) {
             return false;
         }
     }
 
-    private static SSLContext context(RecordingTrustManager witness) throws IOException {
+    private static SSLContext context(RecordingTrustManager recorder) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {witness}, null);
+            context.init(null, new TrustManager[] {recorder}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("this JVM does not support TLS", e);
@@ -65,21 +65,21 @@ public final class TlsProbe {
     }
 
     private static final class RecordingTrustManager extends X509ExtendedTrustManager {
-        private X509Certificate @Nullable [] shown;
+        private X509Certificate @Nullable [] presented;
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, @Nullable Socket socket) {
-            shown = chain;
+            presented = chain;
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, javax.net.ssl.@Nullable SSLEngine engine) {
-            shown = chain;
+            presented = chain;
         }
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) {
-            shown = chain;
+            presented = chain;
         }
 
         @Override

@@ -1,4 +1,6 @@
-/// The connection to a cluster and what all client commands share: bootstrap address, waiting for answers, offsets.
+/// What all commands that connect to a cluster share: the connection options, validation of client properties,
+/// diagnosis of connection problems, and per-item results. Relies on Kafka's clients and the `admin` module. Start
+/// reading at [ClientCommand], then [ConnectionOptions].
 @NullMarked
 package io.chronik.cli.client;
 

@@ -18,10 +18,10 @@ import picocli.CommandLine.Command;
         description = "Show the nodes, the metadata quorum, and offline or under-replicated partitions.",
         footer = {"", "Examples:", "  chronik cluster status", "  chronik cluster status -b node1:9092 -o json"})
 final class ClusterStatus extends ClientCommand {
-    /// How many partitions a line of text names; JSON has all of them.
+    /// The most partitions that one line of text lists. The JSON output lists all of them.
     private static final int NAMED = 20;
 
-    /// The whole answer; `controller` is null while none is elected.
+    /// The command's result. `controller` is null while none is elected.
     private record Status(
             String clusterId,
             @Nullable Integer controller,
@@ -29,7 +29,8 @@ final class ClusterStatus extends ClientCommand {
             Optional<Quorum> quorum,
             PartitionHealth partitions) {}
 
-    /// One node. `quorum` is its role there; a fenced node is registered but does not serve.
+    /// One node. `quorum` is its role in the metadata quorum. A fenced node is registered but not sending
+    /// heartbeats.
     private record Member(
             int id, String host, int port, @Nullable String rack, String state, String quorum, boolean controller) {}
 
@@ -73,7 +74,8 @@ final class ClusterStatus extends ClientCommand {
         status.quorum.ifPresent(quorum -> printQuorum(quorum, out));
     }
 
-    /// The leader remembers for a while who asked it, so a node's earlier disk may be there as an observer.
+    /// The leader remembers recent fetchers for a while, so a node's previous disk may still be listed as an
+    /// observer.
     static void printQuorum(Quorum quorum, PrintWriter out) {
         out.println();
         out.println("QUORUM  leader " + (quorum.leader() < 0 ? "none" : quorum.leader()) + ", epoch " + quorum.epoch()

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `chronik health`, which is `chronik cluster health` too.
+/// `chronik health`, also available as `chronik cluster health`.
 @Command(
         name = "health",
         description = {

@@ -9,9 +9,9 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 
-/// Ways to single nodes of a cluster that is being secured. A node that has joined since has no certificate, and
-/// a command that comes by TLS would wait for it in vain. It is reached without TLS, but only while the cluster
-/// takes such connections anyway: afterwards, a node that seems to have no TLS is somebody else.
+/// Admin clients for individual nodes while TLS is being enabled. A node that joined after `security init` has no
+/// certificate yet, so a TLS client would time out on it. Such a node is reached over plaintext, but only while the
+/// cluster still accepts plaintext. Once TLS is required, a node without TLS could be an impostor.
 public final class NodeAdminClients implements AutoCloseable {
     private final Admin usual;
     private final ConnectionOptions connection;
@@ -22,7 +22,8 @@ public final class NodeAdminClients implements AutoCloseable {
         this.connection = connection;
     }
 
-    /// `security` is the cluster's `chronik.security`, as a node said it that was reached in the usual way.
+    /// The client to use for `node`. `security` is the cluster's `chronik.security`, as read over the main
+    /// connection.
     public Admin to(Node node, String security) {
         if (security.equals(SecurityMode.REQUIRED) || !connection.isEncrypted() || speaksTls(node)) return usual;
         return plain.computeIfAbsent(node.id(), _ -> Admin.create(connection.plainProperties(node)));
@@ -32,7 +33,7 @@ public final class NodeAdminClients implements AutoCloseable {
         try {
             return !TlsProbe.certificates(node.host(), node.port()).isEmpty();
         } catch (IOException e) {
-            return true; // It is not reached in either way: the usual one says why.
+            return true; // Unreachable either way: let the main client report the error.
         }
     }
 

@@ -1,4 +1,5 @@
-/// `chronik cluster status`, and `chronik cluster health`, which `chronik health` is too: is the cluster well?
+/// `chronik cluster status` and `chronik health`. They print what `io.chronik.admin.cluster` computes. Start
+/// reading at [HealthCommand].
 @NullMarked
 package io.chronik.cli.cluster;
 

@@ -59,7 +59,7 @@ public final class CompletionCommand implements Callable<Integer> {
 
     private final Supplier<CommandLine> commands;
 
-    /// `commands` gives the whole command line.
+    /// `commands` builds the model of all commands.
     public CompletionCommand(Supplier<CommandLine> commands) {
         this.commands = commands;
     }

@@ -18,21 +18,23 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/// What can follow each command, in the lines that the scripts read: `word|what|description`. `what` is
+/// Derives from the picocli model what can follow each command. The scripts read it as lines of the form
+/// `word|what|description`, where `what` is:
 ///
-/// - `>` for a command, `.` for an option without a value, and for `help`, which any command can follow;
-/// - `=a b` for an option with a value and words that it may be; `@topics`, `@groups`, `@nodes`, `@transactions` and
-///   `@files` stand for what has to be looked up;
-/// - `~name` for another spelling of `name`.
+/// - `>` for a subcommand;
+/// - `.` for an option without a value, and for `help`, which any command can follow;
+/// - `=a b` for an option with a value, and the values to offer. `@topics`, `@groups`, `@nodes`, `@transactions`
+///   and `@files` stand for names that the script looks up;
+/// - `~name` for an alias of `name`.
 ///
-/// The words `<1>` and `<*>` are a command's arguments, one or any number.
+/// The words `<1>` and `<*>` stand for one positional argument and for any number of them.
 final class CompletionWords {
     /// Literal values in a label such as `HOST:PORT|off`.
     private static final String LITERAL = "[a-z0-9_]+";
 
     private CompletionWords() {}
 
-    /// By the command's path: empty for `chronik` itself, `/topic/create`.
+    /// The lines by command path: empty for `chronik` itself, otherwise like `/topic/create`.
     static Map<String, List<String>> of(CommandLine root) {
         Map<String, List<String>> words = new LinkedHashMap<>();
         add("", root.getCommandSpec(), words);
@@ -106,7 +108,8 @@ final class CompletionWords {
         };
     }
 
-    /// The settings that an option with a `KEY` of ours takes; the clients' properties are not ours.
+    /// The broker or topic settings that an option with a `KEY` label accepts. Such an option is recognized by the
+    /// word "setting" in its description, which options for client properties do not have.
     private static String settings(ArgSpec argument, String end) {
         String description = String.join(" ", argument.description());
         if (!description.toLowerCase(java.util.Locale.ROOT).contains("setting")) {
@@ -121,7 +124,8 @@ final class CompletionWords {
                         .collect(Collectors.joining(" "));
     }
 
-    /// The first sentence, without what would end the line or a quotation in a shell.
+    /// Uses the description's first sentence, without characters that would end a line or a quoted string in a
+    /// shell.
     private static String line(String word, String what, String[] description) {
         String text = String.join(" ", description).replace("%%", "%").replace("%n", " ");
         String sentence = text.split("\\. (?=[A-Z])|\\.$| \\(default|: ", 2)[0];

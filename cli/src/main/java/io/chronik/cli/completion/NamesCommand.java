@@ -19,19 +19,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `chronik completion names topics`: what the scripts ask while somebody waits for the next word. A name per line, or
-/// nothing: no word of what went wrong, and soon.
+/// `chronik completion names topics`, which the completion scripts run while the user waits. Prints one name per
+/// line. On an error or a timeout it prints nothing.
 @Command(
         name = "names",
         hidden = true,
         description = "Print names from the cluster, for the completion scripts.",
         footer = {"", "Examples:", "  chronik completion names topics"})
 final class NamesCommand implements Callable<Integer> {
-    private static final long PATIENCE_MS = 1_500;
-    /// Others would not be one word on a command line, or not stay in their line.
+    private static final long TIMEOUT_MS = 1_500;
+    /// Names with whitespace or control characters cannot be offered as one word on one line.
     private static final String WORD = "[^\\s\\p{C}]+";
 
-    /// What has names.
+    /// The kinds of names. The constants are spelled as the scripts pass them.
     enum Kind {
         topics,
         groups,
@@ -56,17 +56,18 @@ final class NamesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintWriter out = spec.commandLine().getOut();
-        inTime().stream().filter(name -> name.matches(WORD)).sorted().forEach(out::println);
+        fetchWithTimeout().stream().filter(name -> name.matches(WORD)).sorted().forEach(out::println);
         out.flush();
         return 0;
     }
 
-    /// The client has time-outs of its own, for connecting and for closing too: a thread that is left alone has none.
-    private Collection<String> inTime() {
-        FutureTask<Collection<String>> names = new FutureTask<>(this::ask);
+    /// The client has its own timeouts for connecting and closing. Abandoning a daemon thread avoids waiting for
+    /// them.
+    private Collection<String> fetchWithTimeout() {
+        FutureTask<Collection<String>> names = new FutureTask<>(this::fetch);
         Thread.ofPlatform().daemon().name("names").start(names);
         try {
-            return names.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return names.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return List.of();
         } catch (InterruptedException e) {
@@ -75,7 +76,7 @@ final class NamesCommand implements Callable<Integer> {
         }
     }
 
-    private Collection<String> ask() throws ExecutionException, InterruptedException {
+    private Collection<String> fetch() throws ExecutionException, InterruptedException {
         try (Admin admin = connection.admin()) {
             return switch (kind) {
                 case topics -> admin.listTopics().names().get();

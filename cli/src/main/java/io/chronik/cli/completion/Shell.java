@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The shells that can complete; their names are what people type.
+/// The supported shells. The constants are spelled as users type them.
 public enum Shell {
     bash("bash-completion/completions/chronik"),
     zsh("zsh/site-functions/_chronik"),
@@ -24,7 +24,7 @@ public enum Shell {
         this.place = place;
     }
 
-    /// Where the shell looks for it below a `share` directory.
+    /// The script's standard location under a `share` directory.
     Path place() {
         return Path.of(place);
     }
@@ -44,7 +44,7 @@ public enum Shell {
         return this == bash ? line.replaceFirst("(.*?\\|.*?\\|).*", "$1") : line;
     }
 
-    /// One command's words. They contain no quotes.
+    /// The case branch for one command. `lines` contains no single quotes.
     private String branch(String path, String lines) {
         return switch (this) {
             case bash, zsh -> "    '" + path + "') _chronik_words='" + lines + "' ;;\n";

@@ -1,6 +1,6 @@
-/// `chronik completion`: scripts that complete the command line in bash, zsh and fish. Each is a small function that
-/// walks through the line, and `Words`, what can follow each command. Only names of the cluster are asked for
-/// (`Names`).
+/// `chronik completion`: completion scripts for bash, zsh and fish. Each script is a small function that walks the
+/// command line, plus a table generated from the picocli model ([CompletionWords]). The scripts run `chronik` only
+/// to look up names in the cluster ([NamesCommand]). Start reading at [CompletionCommand].
 @NullMarked
 package io.chronik.cli.completion;
 

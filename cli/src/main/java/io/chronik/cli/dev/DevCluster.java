@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `chronik dev cluster`: starts the nodes in the background and returns when they serve.
+/// `chronik dev cluster`: starts the nodes in the background and returns when they are ready.
 @Command(
         name = "cluster",
         description = {
@@ -38,14 +38,14 @@ import picocli.CommandLine.Spec;
             "  chronik dev stop",
         })
 final class DevCluster implements Callable<Integer> {
-    private static final int MOST = 50;
+    private static final int MAX_NODES = 50;
     private static final long POLL_MS = 50;
     private static final String READY = "Chronik is ready";
 
-    /// What is printed: `status` is `started` for a node that this command has started, else `running`.
+    /// One output row. `status` is `started` if this command started the node, and `running` otherwise.
     private record Line(int id, String status, long pid, String kafka, String internal, String http, String data) {}
 
-    /// A node that was just started, and how long its log was before.
+    /// A node that was just started. `logged` is the size of its log before the start.
     private record Starting(DevNode node, Process process, long logged) {}
 
     @Spec
@@ -90,9 +90,9 @@ final class DevCluster implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (count < 1 || count > MOST) {
+        if (count < 1 || count > MAX_NODES) {
             throw new ParameterException(
-                    spec.commandLine(), "cannot start " + count + " nodes; use a number from 1 to " + MOST);
+                    spec.commandLine(), "cannot start " + count + " nodes; use a number from 1 to " + MAX_NODES);
         }
         DataDirectoryValidator.problem(directory.toString(), System.getenv()).ifPresent(problem -> {
             throw new ParameterException(spec.commandLine(), "--dir " + directory + ": " + problem);
@@ -132,7 +132,7 @@ final class DevCluster implements Callable<Integer> {
                 node.data().toString());
     }
 
-    /// Those that there are, and new ones behind them.
+    /// The existing nodes, followed by as many new ones as are needed.
     private List<DevNode> nodes(Path home, List<DevNode> known) {
         List<DevNode> nodes = new ArrayList<>(known);
         List<DevPorts> taken = new ArrayList<>();
@@ -167,7 +167,7 @@ final class DevCluster implements Callable<Integer> {
                 continue;
             }
             long logged = sizeOf(node.log());
-            Process process = launch.start(node, place(node, planned));
+            Process process = launch.start(node, clusterFlags(node, planned));
             DevNode started = node.started(process.toHandle());
             nodes.add(started);
             starting.add(new Starting(started, process, logged));
@@ -179,12 +179,12 @@ final class DevCluster implements Callable<Integer> {
         return file;
     }
 
-    /// The first nodes form the cluster together; one that comes later joins them.
-    private static List<String> place(DevNode node, DevClusterFile planned) {
+    /// The initial nodes bootstrap the cluster together. Nodes that are added later join it.
+    private static List<String> clusterFlags(DevNode node, DevClusterFile planned) {
         List<DevNode> founders = planned.nodes()
                 .subList(0, Math.min(planned.founders(), planned.nodes().size()));
-        boolean founds = founders.stream().anyMatch(founder -> founder.id() == node.id());
-        return founds
+        boolean bootstraps = founders.stream().anyMatch(founder -> founder.id() == node.id());
+        return bootstraps
                 ? List.of("--cluster", founders.stream().map(DevNode::member).collect(Collectors.joining(",")))
                 : List.of("--join", founders.stream().map(DevNode::internal).collect(Collectors.joining(",")));
     }
@@ -198,7 +198,7 @@ final class DevCluster implements Callable<Integer> {
     }
 
     private static void awaitReady(Starting starting, long deadlineNs) {
-        while (!said(starting)) {
+        while (!isReady(starting)) {
             if (!starting.process.isAlive()) {
                 throw new Failure("node " + starting.node.id() + " exited during startup; the last line of "
                         + starting.node.log() + " is: " + lastLine(starting.node.log()));
@@ -211,7 +211,7 @@ final class DevCluster implements Callable<Integer> {
         }
     }
 
-    private static boolean said(Starting starting) {
+    private static boolean isReady(Starting starting) {
         try {
             byte[] bytes = Files.readAllBytes(starting.node.log());
             int from = (int) Math.min(bytes.length, starting.logged);

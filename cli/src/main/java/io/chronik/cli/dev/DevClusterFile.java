@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// `cluster.json`: the nodes of a development cluster with their addresses and pids, for scripts and for `dev stop`.
-/// `founders` are the nodes that formed the cluster; later ones joined.
+/// `cluster.json`, which lists a development cluster's nodes with their addresses and PIDs, for scripts and for
+/// `dev stop`. `founders` is the number of nodes that bootstrapped the cluster; the others joined later.
 record DevClusterFile(int founders, List<DevNode> nodes) {
     static final String NAME = "cluster.json";
 
@@ -57,7 +57,7 @@ record DevClusterFile(int founders, List<DevNode> nodes) {
         return object.number(name, -max, max).orElseThrow(() -> new Failure(name + " is missing"));
     }
 
-    /// Replaces the file as a whole.
+    /// Replaces the file atomically.
     void write(Path directory) {
         try {
             Path file = directory.resolve(NAME);

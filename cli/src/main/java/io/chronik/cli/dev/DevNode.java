@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
-/// One node of a development cluster: where it is, and its process. `pid` 0 when it was stopped; `startedMs` tells the
-/// process from a later one with the same pid.
+/// One node of a development cluster: its addresses, directory and process. `pid` is 0 after it was stopped.
+/// `startedMs` distinguishes its process from a later one with the same PID.
 record DevNode(int id, String kafka, String internal, String http, String directory, long pid, long startedMs) {
     Path data() {
         return Path.of(directory, "data");
@@ -17,7 +17,7 @@ record DevNode(int id, String kafka, String internal, String http, String direct
         return Path.of(directory, "node.log");
     }
 
-    /// What `--cluster` calls it.
+    /// This node's entry in `--cluster`.
     String member() {
         return id + "@" + internal;
     }
@@ -30,8 +30,8 @@ record DevNode(int id, String kafka, String internal, String http, String direct
         return new DevNode(id, kafka, internal, http, directory, 0, 0);
     }
 
-    /// Its process while that lives, and no other that got its pid since. One that has ended and that its parent has
-    /// not asked about, as in a container whose first process does not, keeps its pid and start, and is none.
+    /// The node's process, if it is running. Excludes a later process that reuses the PID, and a zombie, which
+    /// remains in a container whose init process does not reap children.
     Optional<ProcessHandle> process() {
         return pid == 0
                 ? Optional.empty()
@@ -41,11 +41,11 @@ record DevNode(int id, String kafka, String internal, String http, String direct
                         .filter(found -> !hasEnded(found));
     }
 
-    /// Where there is no /proc nobody knows.
+    /// Whether the process is a zombie. False on systems without /proc.
     private static boolean hasEnded(ProcessHandle process) {
         try {
             String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
-            // `pid (name) state ...`, and a name may have anything in it.
+            // The format is `pid (name) state ...`, and the name may contain parentheses.
             String state = stat.substring(stat.lastIndexOf(')') + 1).strip();
             return state.startsWith("Z") || state.startsWith("X");
         } catch (IOException unknown) {

@@ -11,12 +11,12 @@ import java.util.Map;
 
 /// Starts one node in the background from the distribution that this command runs from.
 final class DevNodeLauncher {
-    /// The launcher script says where it is.
+    /// The launcher script sets this variable to its own path.
     private static final String LAUNCHER = "CHRONIK_LAUNCHER";
 
     private static final String HEAP = "CHRONIK_HEAP_OPTS";
 
-    /// Several nodes share this machine with whatever is developed.
+    /// Several nodes share this machine with the application under development.
     private static final String SMALL_HEAP = "-Xms64m -Xmx512m";
 
     private final Map<String, String> environment;
@@ -27,10 +27,10 @@ final class DevNodeLauncher {
         this.settings = settings;
     }
 
-    /// `place` are the flags that say how the node finds its cluster.
-    Process start(DevNode node, List<String> place) {
+    /// `clusterFlags` tell the node how to bootstrap or join its cluster.
+    Process start(DevNode node, List<String> clusterFlags) {
         List<String> command = new ArrayList<>(program());
-        command.addAll(arguments(node, place));
+        command.addAll(arguments(node, clusterFlags));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectInput(new File("/dev/null"))
@@ -44,13 +44,13 @@ final class DevNodeLauncher {
         }
     }
 
-    List<String> arguments(DevNode node, List<String> place) {
+    List<String> arguments(DevNode node, List<String> clusterFlags) {
         List<String> arguments = new ArrayList<>(List.of("start", "--node-id", Integer.toString(node.id())));
         arguments.addAll(List.of("--data-dir", node.data().toString()));
         arguments.addAll(List.of("--listen", node.kafka()));
         arguments.addAll(List.of("--internal", node.internal()));
         arguments.addAll(List.of("--http", node.http()));
-        arguments.addAll(place);
+        arguments.addAll(clusterFlags);
         settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
         return arguments;
     }

@@ -11,24 +11,24 @@ import java.util.SplittableRandom;
 
 /// The ports of one development node: for clients, for other nodes, for HTTP.
 record DevPorts(int kafka, int internal, int http) {
-    /// Node 1 has the ports that every command takes by default, node 2 those plus this, and so on.
+    /// Node 1 uses the default ports. Each further node adds this number.
     static final int STEP = 100;
 
-    /// Below the range that systems give to outgoing connections, so that no client ever holds one of them.
+    /// Below the ephemeral port range, so that no outgoing connection takes one of them.
     private static final int FIRST = 21_000;
 
     private static final int LAST = 32_000;
     private static final int ATTEMPTS = 1_000;
 
-    /// The same at every start.
+    /// The default ports of `node`.
     static DevPorts fixed(int node) {
         int offset = (node - 1) * STEP;
         return new DevPorts(9092 + offset, 9093 + offset, 8080 + offset);
     }
 
-    /// The fixed ports of `node`.
+    /// The default ports of `node`.
     ///
-    /// @throws Failure when one of them is taken
+    /// @throws Failure if one of them is in use
     static DevPorts free(int node) {
         DevPorts ports = fixed(node);
         for (int port : ports.all()) {
@@ -40,7 +40,7 @@ record DevPorts(int kafka, int internal, int http) {
         return ports;
     }
 
-    /// Any that are free and that none of `taken` has.
+    /// Random free ports that are not among `taken`.
     static DevPorts any(List<DevPorts> taken) {
         SplittableRandom random = new SplittableRandom();
         List<Integer> used = new ArrayList<>();

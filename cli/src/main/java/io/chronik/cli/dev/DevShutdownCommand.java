@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// A command that ends nodes of a development cluster.
+/// The base class of the commands that stop or kill nodes of a development cluster.
 abstract class DevShutdownCommand implements Callable<Integer> {
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
     private static final long POLL_MS = 20;
 
     private record Stopped(int id, String status) {}
@@ -46,7 +46,7 @@ abstract class DevShutdownCommand implements Callable<Integer> {
                         + " does not exist; pass the cluster's directory with --dir"));
     }
 
-    /// All `chosen` ones at once; prints what has become of each.
+    /// Signals all `chosen` nodes at once, waits for them to exit, and prints the outcome for each.
     void end(DevClusterFile file, Predicate<DevNode> chosen, boolean kill) {
         List<DevNode> nodes = file.nodes().stream().filter(chosen).toList();
         Map<Integer, ProcessHandle> running = new TreeMap<>();
@@ -68,14 +68,14 @@ abstract class DevShutdownCommand implements Callable<Integer> {
         output.show(stopped, table::print);
     }
 
-    /// Not by `onExit`: that waits for somebody to ask about the process, too.
+    /// Polls instead of using `onExit`, which would also wait until the process has been reaped.
     private static String await(DevNode node, ProcessHandle process, boolean kill) {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         try {
             while (node.process().isPresent()) {
                 if (System.nanoTime() > deadlineNs) {
                     boolean _ = process.destroyForcibly();
-                    return "killed after " + PATIENCE_SECONDS + " s";
+                    return "killed after " + TIMEOUT_SECONDS + " s";
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
             }

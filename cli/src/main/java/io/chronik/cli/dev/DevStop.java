@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `chronik dev stop`: all nodes at once; their data stays for the next `dev cluster`.
+/// `chronik dev stop`: stops all nodes at once. Their data is kept for the next `dev cluster`.
 @Command(
         name = "stop",
         description = "Stop the nodes that `chronik dev cluster` started.",
@@ -34,7 +34,7 @@ final class DevStop extends DevShutdownCommand {
         return 0;
     }
 
-    /// Only what `dev cluster` has made.
+    /// Deletes only the files that `dev cluster` created.
     private static void delete(Path home, DevClusterFile file) {
         try {
             for (DevNode node : file.nodes()) {

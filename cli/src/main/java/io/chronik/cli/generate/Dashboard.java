@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A dashboard for Grafana: figures that should be 0 or constant above, charts below.
+/// A Grafana dashboard. The top row has figures that should be 0 or constant, and the charts follow below.
 final class Dashboard {
     private static final int COLUMNS = 24;
     private static final String TOPICS = "kafka_server_brokertopicmetrics_";
     private static final Reference SOURCE = new Reference("prometheus", "${source}");
 
-    /// `{}` in an expression stands for the nodes of the job that is chosen.
+    /// `{}` in an expression is replaced by a selector for the chosen job.
     private record Query(String title, String unit, String expression) {}
 
     private static final List<Query> FIGURES = List.of(
@@ -45,7 +45,7 @@ final class Dashboard {
                     "short",
                     "sum by (instance) (rate(process_cpu_seconds_total{}[$__rate_interval]))"));
 
-    // Grafana's model, as far as it is used.
+    // The parts of Grafana's JSON model that this dashboard uses.
     private record Model(
             String uid,
             String title,

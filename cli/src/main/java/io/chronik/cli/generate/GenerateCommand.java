@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `chronik generate`. Names that people give stand in the files as JSON strings, which YAML takes for text.
+/// `chronik generate`. User-supplied names are written as JSON strings, which are also valid YAML strings.
 @Command(
         name = "generate",
         description = "Generate a configuration file for Grafana, Prometheus, Docker Compose or systemd.",
@@ -100,7 +100,7 @@ public final class GenerateCommand extends CommandGroup {
             },
             footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
     static final class Compose extends Printing {
-        private static final int MOST = 9;
+        private static final int MAX_NODES = 9;
 
         @Option(names = "--nodes", paramLabel = "N", description = "The number of nodes (default: 1).")
         private int nodes = 1;
@@ -110,7 +110,7 @@ public final class GenerateCommand extends CommandGroup {
 
         @Override
         String text() {
-            require(nodes >= 1 && nodes <= MOST, "--nodes must be between 1 and " + MOST);
+            require(nodes >= 1 && nodes <= MAX_NODES, "--nodes must be between 1 and " + MAX_NODES);
             require(image.matches("[\\w./:@-]+"), image + " is not a valid image name");
             String voters = forEach(id -> id + "@chronik-" + id + ":9093", ",");
             return "services:\n"

@@ -1,4 +1,5 @@
-/// `chronik generate`: files for the programs around a cluster.
+/// `chronik generate`: configuration files for Grafana, Prometheus, Docker Compose and systemd. The templates are
+/// resources in this package. Start reading at [GenerateCommand].
 @NullMarked
 package io.chronik.cli.generate;
 

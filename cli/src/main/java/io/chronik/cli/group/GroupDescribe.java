@@ -31,12 +31,12 @@ final class GroupDescribe extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        var answers = admin.describeConsumerGroups(names).describedGroups();
+        var responses = admin.describeConsumerGroups(names).describedGroups();
         List<ConsumerGroupDescription> found = new ArrayList<>();
         boolean failed = false;
         for (String name : names.stream().distinct().toList()) {
             try {
-                found.add(AdminResults.await(AdminResults.resultFor(name, answers)));
+                found.add(AdminResults.await(AdminResults.resultFor(name, responses)));
             } catch (Failure e) {
                 if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;
@@ -45,8 +45,8 @@ final class GroupDescribe extends ClientCommand {
                 failed = true;
             }
         }
-        try (NodeClient wire = new NodeClient(connection.clientProperties())) {
-            List<GroupDetails> groups = new GroupReader(admin, wire, connection.timeoutMs()).details(found);
+        try (NodeClient nodeClient = new NodeClient(connection.clientProperties())) {
+            List<GroupDetails> groups = new GroupReader(admin, nodeClient, connection.timeoutMs()).details(found);
             output.show(groups, out -> groups.forEach(group -> print(group, out)));
         }
         return failed ? 1 : 0;

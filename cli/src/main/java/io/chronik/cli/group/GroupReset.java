@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `chronik group reset`: like every command it does what it says, unless `--dry-run` is given.
+/// `chronik group reset`. Unlike Kafka's tool, it applies the reset unless `--dry-run` is given.
 @Command(
         name = "reset",
         aliases = {"seek", "reset-offsets"},

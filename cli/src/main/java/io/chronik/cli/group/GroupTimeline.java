@@ -26,8 +26,8 @@ final class GroupTimeline extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        try (NodeClient wire = new NodeClient(connection.clientProperties())) {
-            List<GroupHistory.Event> events = GroupHistory.of(wire, GroupReader.named(admin, group))
+        try (NodeClient nodeClient = new NodeClient(connection.clientProperties())) {
+            List<GroupHistory.Event> events = GroupHistory.of(nodeClient, GroupReader.named(admin, group))
                     .orElseThrow(() -> new Failure(
                             "the coordinator of group " + group + " does not record a timeline; only Chronik nodes do"))
                     .timeline();

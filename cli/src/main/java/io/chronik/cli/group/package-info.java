@@ -1,4 +1,5 @@
-/// `chronik group`: list, describe, reset and delete consumer groups.
+/// `chronik group`: list, describe, reset and delete consumer groups, and show their timeline. The logic is in
+/// `io.chronik.admin.group`. [GroupCommand] lists the subcommands.
 @NullMarked
 package io.chronik.cli.group;
 

@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
             "  chronik node drain 3 --cancel",
         })
 final class NodeDrain extends ClientCommand {
-    /// `moved` counts the replicas that were on the node; `staying` names topics that every other node has already.
+    /// `replicas` counts the replicas that were on the node. `staying` lists the topics that cannot move, because
+    /// every other node already has a replica.
     private record Drained(int node, String status, int replicas, List<String> staying) {}
 
     @Parameters(paramLabel = "ID", description = "The node ID.")
@@ -53,19 +54,19 @@ final class NodeDrain extends ClientCommand {
         if (cancel) {
             return cancel(admin, target);
         }
-        NodeDrainer emptying = new NodeDrainer(admin, node);
-        MovePlan plan = emptying.plan(members);
+        NodeDrainer drainer = new NodeDrainer(admin, node);
+        MovePlan plan = drainer.plan(members);
         if (dryRun) {
             return show("would be drained", plan);
         }
-        emptying.start(plan, !target.isFenced(), false);
+        drainer.start(plan, !target.isFenced(), false);
         if (!waiting.isWanted()) {
             return show("draining", plan);
         }
         waiting.until(
                 "draining node " + node,
                 output,
-                () -> emptying.progress(plan.shrinks().size()));
+                () -> drainer.progress(plan.shrinks().size()));
         return show("drained", plan);
     }
 

@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `chronik node remove`: drained, no voter, stopped, and then forgotten, in this order.
+/// `chronik node remove`: drains the node, removes it from the metadata quorum, waits until it has stopped, and
+/// unregisters it.
 @Command(
         name = "remove",
         aliases = {"rm", "decommission"},
@@ -49,33 +50,34 @@ final class NodeRemove extends ClientCommand {
     protected int run(Admin admin) {
         ClusterNodes members = ClusterNodes.of(admin);
         Node target = NodeDrainer.registered(members, node);
-        NodeDrainer emptying = new NodeDrainer(admin, node);
-        MovePlan plan = emptying.plan(members);
+        NodeDrainer drainer = new NodeDrainer(admin, node);
+        MovePlan plan = drainer.plan(members);
         Map<String, Integer> minInSync = MinIsr.of(admin, plan.shrinkingTopics());
-        List<String> refused = plan.topicsBelowMinIsr(topic -> minInSync.getOrDefault(topic, 1));
-        if (!refused.isEmpty()) {
+        List<String> belowMinIsr = plan.topicsBelowMinIsr(topic -> minInSync.getOrDefault(topic, 1));
+        if (!belowMinIsr.isEmpty()) {
             throw new Failure("cannot decommission node " + node
-                    + ": these topics would have too few in-sync replicas for acks=all: " + String.join(", ", refused)
+                    + ": these topics would have too few in-sync replicas for acks=all: "
+                    + String.join(", ", belowMinIsr)
                     + "; add a node first, or lower their min.insync.replicas");
         }
         if (dryRun) {
             return show("would be removed", plan);
         }
         if (plan.size() > 0) {
-            emptying.start(plan, !target.isFenced(), true);
+            drainer.start(plan, !target.isFenced(), true);
         }
         if (!waiting.isWanted()) {
             return show("leaving", plan);
         }
-        waiting.until("draining node " + node, output, () -> emptying.progress(0));
+        waiting.until("draining node " + node, output, () -> drainer.progress(0));
         Voters.remove(admin, node, true);
-        waiting.until("removing node " + node, output, () -> stillThere(admin));
+        waiting.until("removing node " + node, output, () -> stillRunning(admin));
         AdminResults.await(admin.unregisterBroker(node).all());
         return show("removed", plan);
     }
 
-    /// A node that lives would register again.
-    private @Nullable String stillThere(Admin admin) {
+    /// A running node would register again, so it must stop first.
+    private @Nullable String stillRunning(Admin admin) {
         boolean alive = ClusterNodes.of(admin).active().stream().anyMatch(member -> member.id() == node);
         return alive ? "node " + node + " has no replicas left: stop its process now" : null;
     }

@@ -2,7 +2,7 @@ package io.chronik.cli.member;
 
 import io.chronik.cli.output.Output;
 
-/// What became of a node's vote.
+/// The result of `add-voter` and `remove-voter`: the node's new role in the metadata quorum.
 record VoterChange(int node, String quorum) {
     static int show(Output output, int node, String role) {
         output.show(new VoterChange(node, role), out -> out.println("node " + node + " is " + article(role)));

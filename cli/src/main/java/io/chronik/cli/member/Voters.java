@@ -20,15 +20,16 @@ import org.apache.kafka.common.errors.DuplicateVoterException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.VoterNotFoundException;
 
-/// Changes of who votes on metadata. One change at a time is possible, and none before a new leader has committed
-/// something, so a retriable refusal is asked again for a while.
+/// Adds and removes voters of the metadata quorum. The quorum allows one change at a time, and none until a new
+/// leader has committed an entry, so retriable errors are retried for a while.
 final class Voters {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long PAUSE_MS = 200;
 
     private Voters() {}
 
-    /// Makes an observer a voter. `address` is needed when the cluster does not know where it listens internally.
+    /// Promotes an observer to a voter. `address` is required if the cluster does not know the node's internal
+    /// address.
     static void add(Admin admin, int node, Optional<RaftVoterEndpoint> address) {
         QuorumInfo quorum = AdminResults.await(admin.describeMetadataQuorum().quorumInfo());
         if (has(quorum.voters(), node)) {
@@ -39,10 +40,10 @@ final class Voters {
             return new Failure("node " + node + " is not replicating the metadata log; check that it is running");
         });
         Set<RaftVoterEndpoint> endpoints = address.map(Set::of).orElseGet(() -> known(quorum, node));
-        patiently(() -> admin.addRaftVoter(node, directory, endpoints).all(), DuplicateVoterException.class);
+        withRetries(() -> admin.addRaftVoter(node, directory, endpoints).all(), DuplicateVoterException.class);
     }
 
-    /// With `ifAny` a node that is no voter is left alone.
+    /// With `ifAny`, a node that is not a voter is not an error.
     static void remove(Admin admin, int node, boolean ifAny) {
         QuorumInfo quorum = AdminResults.await(admin.describeMetadataQuorum().quorumInfo());
         Optional<Uuid> directory = directory(quorum.voters(), node);
@@ -57,7 +58,7 @@ final class Voters {
             throw new Failure(
                     "node " + node + " is the only voter; add another one first with `chronik node add-voter`");
         }
-        patiently(() -> admin.removeRaftVoter(node, directory.get()).all(), VoterNotFoundException.class);
+        withRetries(() -> admin.removeRaftVoter(node, directory.get()).all(), VoterNotFoundException.class);
     }
 
     private static boolean has(List<ReplicaState> replicas, int node) {
@@ -76,9 +77,9 @@ final class Voters {
         return known == null ? Set.of() : Set.copyOf(known.endpoints());
     }
 
-    /// `done` is the refusal that says: an earlier attempt whose answer was lost did it.
-    private static void patiently(Supplier<KafkaFuture<Void>> change, Class<? extends Throwable> done) {
-        long deadlineNs = System.nanoTime() + PATIENCE_NS;
+    /// On a retry, the error `done` means that an earlier attempt succeeded and its response was lost.
+    private static void withRetries(Supplier<KafkaFuture<Void>> change, Class<? extends Throwable> done) {
+        long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         for (int attempt = 0; ; attempt++) {
             try {
                 change.get().get();

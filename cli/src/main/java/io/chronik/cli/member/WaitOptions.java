@@ -7,11 +7,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options about waiting for something that takes long, and the waiting with progress on standard error.
+/// The `--wait` and `--max-wait` options of long-running operations. Waits, and prints progress to standard error.
 final class WaitOptions {
     private static final long POLL_MS = 500;
 
-    /// How often a line is printed although nothing changes.
+    /// How often to repeat a progress line that has not changed.
     private static final long REPEAT_MS = 10_000;
 
     @Option(
@@ -35,7 +35,7 @@ final class WaitOptions {
         return wait;
     }
 
-    /// Asks `step` again and again until it says null: done. What it says else is shown as progress.
+    /// Polls `step` until it returns null. Any other result is printed as progress.
     void until(String what, Output output, Supplier<@Nullable String> step) {
         long startNs = System.nanoTime();
         long shownNs = startNs;

@@ -31,8 +31,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `chronik metadata dump`: reads files only, never changes one. Beside a running node the last lines may be missing or
-/// torn; for a whole picture stop it, or copy the directory first.
+/// `chronik metadata dump`. It only reads files. On a running node, the last records may be missing or incomplete,
+/// so stop the node or copy the directory first for a consistent view.
 @Command(
         name = "dump",
         description = {
@@ -106,7 +106,7 @@ final class MetadataDump implements Callable<Integer> {
         String name = path.getFileName().toString();
         boolean intact = true;
         try (FileChannel file = FileChannel.open(path)) {
-            // A snapshot counts its own records from 0; a segment begins at the offset in its name.
+            // A snapshot numbers its records from 0. A segment starts at the offset in its file name.
             long base = name.endsWith(".log") ? Long.parseLong(name.substring(0, name.indexOf('.'))) : 0;
             SegmentFileScanner scanner = new SegmentFileScanner(file, base);
             for (Optional<SegmentFileScanner.Finding> next = scanner.next(); next.isPresent(); next = scanner.next()) {
@@ -160,7 +160,7 @@ final class MetadataDump implements Callable<Integer> {
         return Utils.toArray(value);
     }
 
-    /// What Raft keeps for itself.
+    /// Decodes one of Raft's own control records.
     private static String control(ControlRecordType type, Record record) {
         return switch (type) {
             case LEADER_CHANGE ->

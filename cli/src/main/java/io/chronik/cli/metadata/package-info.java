@@ -1,4 +1,4 @@
-/// `chronik metadata`: the metadata log on disk.
+/// `chronik metadata`: prints the metadata log from disk, without a running node. Start reading at [MetadataDump].
 @NullMarked
 package io.chronik.cli.metadata;
 

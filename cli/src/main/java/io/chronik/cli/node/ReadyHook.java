@@ -4,13 +4,13 @@ import io.chronik.admin.Failure;
 import java.io.IOException;
 import java.util.Map;
 
-/// `CHRONIK_ON_READY`: a shell command by which whoever has started the node hears that it serves.
+/// Runs the shell command in `CHRONIK_ON_READY`, which tells a supervisor that the node is ready.
 final class ReadyHook {
     private static final String VARIABLE = "CHRONIK_ON_READY";
 
     private ReadyHook() {}
 
-    /// Does not wait for it.
+    /// Does not wait for the command to finish.
     static void run(Map<String, String> environment) {
         String command = environment.getOrDefault(VARIABLE, "");
         if (command.isBlank()) return;

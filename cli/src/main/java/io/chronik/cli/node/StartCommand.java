@@ -26,9 +26,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/// `chronik start`: runs a node in the foreground until it is told to stop.
+/// `chronik start`: runs a node in the foreground until it receives a signal.
 ///
-/// Without the annotations of other commands: a start would wait while the JVM makes a class for each kind of them.
+/// Unlike other commands it uses no annotations, because the JVM generates a class for each annotation type, which
+/// would delay every start.
 public final class StartCommand implements Callable<Integer> {
     private final CommandSpec spec =
             CommandSpec.wrapWithoutInspection(this).name("start").addOption(HelpOption.spec());
@@ -134,7 +135,7 @@ public final class StartCommand implements Callable<Integer> {
                                 + " --config file.");
     }
 
-    /// What picocli takes for this command.
+    /// The picocli model of this command.
     public CommandSpec spec() {
         return spec;
     }
@@ -156,7 +157,7 @@ public final class StartCommand implements Callable<Integer> {
         return new NodeProcess(settings, spec.commandLine().getOut(), seeding(System.getenv()), isSet(demo)).run();
     }
 
-    /// Read here, so that a start that cannot succeed changes nothing.
+    /// Reads the seed before the node starts, so that an invalid one changes nothing on disk.
     private Consumer<ServingContext> seeding(Map<String, String> environment) {
         Path file = seed.getValue();
         if (file == null && !environment.containsKey(Seed.VARIABLE)) return _ -> {};
@@ -164,7 +165,7 @@ public final class StartCommand implements Callable<Integer> {
         return node -> read.apply(node.clientProperties());
     }
 
-    /// Before the first event: logback asks for these when it starts.
+    /// Must run before anything is logged, because Logback reads these properties when it initializes.
     private void configureLogging() {
         LogFormat format = logFormat.getValue();
         if (format != null) {
@@ -176,7 +177,7 @@ public final class StartCommand implements Callable<Integer> {
         JavaLogging.bridge();
     }
 
-    /// Those of `--set`, and the one that the options of `kafka-storage format` stand for.
+    /// The settings from `--set`, plus the one that the `kafka-storage format` options translate to.
     private List<String> settings() {
         List<String> initial = new ArrayList<>();
         if (isSet(standalone)) initial.add("standalone");
@@ -192,7 +193,7 @@ public final class StartCommand implements Callable<Integer> {
         return all;
     }
 
-    /// The node's settings: where each came from is the loader's business.
+    /// Loads the node's configuration. The loader decides the precedence of the sources.
     NodeConfig load(Map<String, String> environment) {
         if (cluster.getValue() != null && join.getValue() != null) {
             throw new ParameterException(

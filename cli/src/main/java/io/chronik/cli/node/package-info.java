@@ -1,4 +1,5 @@
-/// `chronik start`: turns the command line into a node's settings and runs the node in the foreground.
+/// `chronik start`. [StartCommand] turns the command line into a node's configuration, and [NodeProcess] runs the
+/// node in the foreground and handles signals. Relies on the `server` module.
 @NullMarked
 package io.chronik.cli.node;
 

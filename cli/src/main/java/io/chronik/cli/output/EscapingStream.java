@@ -9,15 +9,14 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 
-/// Between whatever a command prints and a terminal: UTF-8 goes in, `TerminalEscapes` text comes out, and bytes that
-/// are no
-/// UTF-8 are escapes. Nobody flushes in the middle of a character.
+/// Applies [TerminalEscapes] to a stream of UTF-8, and escapes bytes that are not valid UTF-8. Callers must not
+/// flush in the middle of a character.
 final class EscapingStream extends OutputStream {
     private static final byte[] NONE = {};
 
     private final OutputStream terminal;
     private final CharsetDecoder decoder = UTF_8.newDecoder();
-    /// The beginning of a character whose end was not written yet.
+    /// The first bytes of an incomplete character.
     private byte[] begun = NONE;
 
     EscapingStream(OutputStream terminal) {
@@ -54,7 +53,7 @@ final class EscapingStream extends OutputStream {
         terminal.close();
     }
 
-    /// Leaves the beginning of a character in `in`, unless that `isAll`.
+    /// Leaves an incomplete character in `in`, unless `isAll` says that no more bytes follow.
     private void show(ByteBuffer in, boolean isAll) throws IOException {
         CharBuffer text = CharBuffer.allocate(in.remaining());
         StringBuilder shown = new StringBuilder(in.remaining());

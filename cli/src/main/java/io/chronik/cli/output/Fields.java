@@ -3,9 +3,9 @@ package io.chronik.cli.output;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of one thing, a line each: its name, and the value from column `width` on.
+/// Prints the properties of one object, one per line: the name, then the value starting at column `width`.
 public record Fields(PrintWriter out, int width) {
-    /// `-` for what there is not.
+    /// Prints `-` for a null or empty value.
     public void print(String name, @Nullable Object value) {
         String text = value == null ? "" : value.toString();
         out.println(name + " ".repeat(width - name.length()) + (text.isEmpty() ? "-" : OneLine.of(text)));

@@ -11,13 +11,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// `chronik help topic create` and `chronik topic help create`: what `chronik topic create --help` prints.
+/// `chronik help topic create` and `chronik topic help create`, which print the same as `chronik topic create
+/// --help`.
 @Command(name = "help", helpCommand = true, hidden = true, description = "Show the help for a command.")
 public final class HelpCommand implements Runnable, IHelpCommandInitializable2 {
-    /// What picocli hands over before it runs a help command.
-    private record Place(CommandLine command, ColorScheme colors, PrintWriter out) {}
+    /// What picocli provides before it runs a help command.
+    private record Context(CommandLine command, ColorScheme colors, PrintWriter out) {}
 
-    private @Nullable Place place;
+    private @Nullable Context context;
 
     @Mixin
     @SuppressWarnings("unused") // read by picocli
@@ -28,15 +29,15 @@ public final class HelpCommand implements Runnable, IHelpCommandInitializable2 {
 
     @Override
     public void init(CommandLine command, ColorScheme colors, PrintWriter out, PrintWriter err) {
-        place = new Place(command, colors, out);
+        context = new Context(command, colors, out);
     }
 
     @Override
     public void run() {
-        if (place == null) {
+        if (context == null) {
             throw new IllegalStateException("picocli runs a help command only after init");
         }
-        CommandLine command = place.command.getParent();
+        CommandLine command = context.command.getParent();
         for (String name : names) {
             CommandLine next = command.getSubcommands().get(name);
             if (next == null) {
@@ -44,6 +45,6 @@ public final class HelpCommand implements Runnable, IHelpCommandInitializable2 {
             }
             command = next;
         }
-        command.usage(place.out, place.colors);
+        command.usage(context.out, context.colors);
     }
 }

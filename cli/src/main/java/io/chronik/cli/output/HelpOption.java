@@ -15,7 +15,7 @@ public final class HelpOption {
             description = DESCRIPTION)
     private boolean requested;
 
-    /// The same for a command that has no annotations.
+    /// The same option, for a command without annotations.
     public static OptionSpec spec() {
         return OptionSpec.builder(SHORT, LONG)
                 .usageHelp(true)

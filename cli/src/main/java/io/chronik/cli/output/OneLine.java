@@ -1,10 +1,11 @@
 package io.chronik.cli.output;
 
-/// A name or a message that somebody else chose, within a line of ours: it can't begin a line that looks like one.
+/// Keeps untrusted text, such as a name or a server's message, on one line, so that it cannot forge a line of
+/// output.
 public final class OneLine {
     private OneLine() {}
 
-    /// Line ends and tabs are spaces.
+    /// Replaces line breaks and tabs with spaces.
     public static String of(String text) {
         return text.replace("\r\n", " ").replace('\n', ' ').replace('\r', ' ').replace('\t', ' ');
     }

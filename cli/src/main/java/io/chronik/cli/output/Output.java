@@ -6,15 +6,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/// The `-o text|json` option, and printing in the format that was asked for.
+/// The `-o text|json` and `--debug` options. Prints a command's result in the chosen format.
 public final class Output {
-    /// The formats of `-o`; their names are what people type.
+    /// The constants are spelled as users type them.
     public enum Format {
         text,
         json
     }
 
-    /// What prints a result for people.
+    /// Prints a result in human-readable form.
     public interface Text {
         void print(PrintWriter out);
     }
@@ -42,7 +42,7 @@ public final class Output {
         return spec.commandLine().getErr();
     }
 
-    /// Prints `result` as one line of JSON, or `text` for people.
+    /// Prints `result` as one line of JSON, or calls `text`.
     public void show(Object result, Text text) {
         if (isJson()) {
             out().println(Json.line(result));
@@ -52,7 +52,7 @@ public final class Output {
         out().flush();
     }
 
-    /// Says on stderr what is wrong with one of several things, while the command goes on with the others.
+    /// Reports a problem on standard error without ending the command.
     public void warn(String reason) {
         err().println("chronik: " + OneLine.of(reason));
         err().flush();

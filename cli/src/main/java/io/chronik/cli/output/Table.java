@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Rows under upper-case headings, columns aligned with two spaces between them, nothing drawn: easy on the eye and on
-/// `awk`. An absent or empty cell prints as `-`, so that every row has every column.
+/// A plain table with upper-case headings and columns separated by two spaces, readable by people and by `awk`. A
+/// null or empty cell prints as `-`, so that every row has every column.
 public final class Table {
     private static final String GAP = "  ";
     private final List<List<String>> lines = new ArrayList<>();

@@ -13,8 +13,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Standard output and standard error, the only ways out of a command. Names, records and messages come from others,
-/// and a terminal obeys what it is sent: there they are made visible. A file or a pipe gets every byte as it is.
+/// Standard output and standard error. Commands print only through these. Names, records and messages are
+/// untrusted, and a terminal interprets control characters, so they are escaped on a terminal. A file or a pipe
+/// receives every byte unchanged.
 public enum Terminal {
     OUT(1),
     ERR(2);
@@ -29,34 +30,34 @@ public enum Terminal {
         this.number = number;
     }
 
-    /// Buffered: flush it.
+    /// The stream is buffered, so the caller must flush it.
     public OutputStream stream() {
         OutputStream raw = rawStream();
         return isTerminal() ? new EscapingStream(raw) : raw;
     }
 
-    /// For text.
+    /// A UTF-8 writer on [#stream].
     public PrintWriter writer() {
         return writer(stream());
     }
 
-    /// For text that is this program's own and may be bold: its help.
+    /// A writer that escapes nothing. Only for the help, which is trusted and uses bold.
     public PrintWriter styledWriter() {
         return writer(rawStream());
     }
 
-    /// Whether somebody reads along.
+    /// Whether this stream goes to a terminal.
     public boolean isTerminal() {
         return isTerminal(number);
     }
 
-    /// Whether a person types what a command reads from standard input.
+    /// Whether standard input is a terminal.
     public static boolean isInputTyped() {
         return isTerminal(0);
     }
 
-    /// A device that takes characters, and not the one that swallows them. The console knows only of standard input and
-    /// output together, and a command often has a pipe on one side.
+    /// Checks for a character device other than /dev/null. `System.console()` is only a fallback, because it
+    /// requires both input and output to be terminals, and a command often has a pipe on one side.
     @SuppressWarnings("SystemConsoleNull") // only some implementations always give one
     private static boolean isTerminal(int number) {
         try {

@@ -1,11 +1,11 @@
 package io.chronik.cli.output;
 
-/// Text as a terminal can have it: what it would obey stands there as an escape. Pure.
+/// Escapes the characters that a terminal would interpret instead of printing. Pure.
 ///
-/// Escape sequences begin with a control character, so without those a terminal only prints. Bidirectional controls
-/// print words in another order than they are read by programs, and characters without any width make two names look
-/// the same. An ASCII control character is `\x1b`, every other one `\u009b`, which JSON takes too: it has no ASCII
-/// control characters, so a line of JSON stays one.
+/// Escape sequences start with a control character, so a terminal only prints text that has none. Bidirectional
+/// controls are escaped because they reorder text, and zero-width characters because they make different names look
+/// the same. An ASCII control character becomes `\x1b`, and any other becomes `\u009b`. JSON output contains no
+/// ASCII control characters and allows the second form, so it stays valid.
 final class TerminalEscapes {
     /// First and last of each run of characters that are two columns wide (East Asian Width W and F, and emoji).
     private static final int[][] WIDE = {
@@ -22,20 +22,20 @@ final class TerminalEscapes {
         return shown.toString();
     }
 
-    /// How many columns of a terminal `text` fills when it is shown as `text` gives it.
+    /// The number of terminal columns that `text` occupies after escaping.
     static int columns(CharSequence text) {
         return text.codePoints()
-                .map(c -> isObeyed(c) ? escape(c).length() : columns(c))
+                .map(c -> needsEscape(c) ? escape(c).length() : columns(c))
                 .sum();
     }
 
-    /// A byte that belongs to no character.
+    /// Escapes a single byte, such as one that is not valid UTF-8.
     static String escape(byte odd) {
         return "\\x%02x".formatted(odd & 0xff);
     }
 
     private static void append(int c, StringBuilder shown) {
-        if (isObeyed(c)) {
+        if (needsEscape(c)) {
             shown.append(escape(c));
         } else {
             shown.appendCodePoint(c);
@@ -46,8 +46,8 @@ final class TerminalEscapes {
         return c < ' ' ? escape((byte) c) : "\\u%04x".formatted(c);
     }
 
-    /// Tabs and line feeds are what text is made of. Joiners stay: scripts and emoji are written with them.
-    private static boolean isObeyed(int c) {
+    /// Tabs and line feeds are ordinary text. Joiners are kept too, because some scripts and emoji need them.
+    private static boolean needsEscape(int c) {
         return switch (Character.getType(c)) {
             case Character.CONTROL -> c != '\n' && c != '\t';
             case Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR, Character.SURROGATE -> true;

@@ -1,4 +1,5 @@
-/// How a command speaks: aligned columns or JSON on stdout, one line on stderr when it fails.
+/// Output of commands: tables or JSON on standard output, errors on standard error, and help. Everything goes
+/// through [Terminal], which escapes untrusted text. Start reading at [Output].
 @NullMarked
 package io.chronik.cli.output;
 

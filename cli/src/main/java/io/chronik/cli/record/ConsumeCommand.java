@@ -32,8 +32,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `chronik consume`. Partitions are read alone, from where `--from` says and without commits, or with `-g` as a member
-/// of a group, which commits what was printed.
+/// `chronik consume`. By default it assigns the partitions itself, starts at `--from` and commits nothing. With
+/// `-g` it joins a consumer group and commits what it has printed.
 @Command(
         name = "consume",
         description = {
@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
             "  chronik consume orders -e -f '%%t [%%p] %%o %%k: %%s\\n'",
         })
 public final class ConsumeCommand implements Callable<Integer> {
-    /// What a consumer sees of transactions, in Kafka's words.
+    /// Kafka's `isolation.level` values.
     enum Isolation {
         read_uncommitted,
         read_committed
@@ -169,7 +169,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             List<TopicPartition> selected = selectPartitions(admin);
             Offsets offsets =
                     new Offsets(admin, IsolationLevel.valueOf(isolation.name().toUpperCase(Locale.ROOT)));
-            // The ends are read first: what is behind them when the command starts will be printed.
+            // Read the end offsets first, so that every record that exists when the command starts is printed.
             EndOffsetTracker ends = exitAtEnd ? EndOffsetTracker.at(offsets.ends(selected)) : EndOffsetTracker.never();
             try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties)) {
                 ConsumeLoop loop = new ConsumeLoop(consumer, selection, printer, ends, count);
@@ -231,7 +231,7 @@ public final class ConsumeCommand implements Callable<Integer> {
         properties.put("enable.auto.commit", "false");
         properties.put("isolation.level", isolation.name());
         if (group == null) {
-            // Records that vanish below the position (retention, DeleteRecords) are a failure to tell, not to skip.
+            // Report records that were deleted at the position (retention, DeleteRecords) instead of skipping them.
             properties.put("auto.offset.reset", "none");
         } else {
             properties.put("group.id", group);

@@ -18,8 +18,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
-/// Polls and prints until the count is printed, the ends are reached, the output is closed by its reader, or the
-/// process is told to stop; then leaves the group properly.
+/// Polls and prints records until the limit or the end offsets are reached, the output is closed, or the process
+/// receives a signal. Then it leaves the consumer group cleanly.
 final class ConsumeLoop {
     private static final Duration POLL = Duration.ofMillis(500);
     private static final long LEAVE_TIMEOUT_MS = 5_000;
@@ -70,7 +70,7 @@ final class ConsumeLoop {
             }
             selection.onCaughtUp();
         } catch (WakeupException e) {
-            // Told to stop: what was printed is committed, the rest is for the next run.
+            // A signal arrived. The printed records are committed, and the next run gets the rest.
         } catch (KafkaException e) {
             throw new Failure(AdminResults.reason(e), e);
         } finally {
@@ -80,7 +80,7 @@ final class ConsumeLoop {
         }
     }
 
-    /// A consumer that closes waits for the fetch that it has asked ahead. Only a member has something to say after it.
+    /// Closing a consumer waits for its pending prefetch. Only a group member needs to wait, in order to leave.
     private void close(boolean isMember) {
         if (isMember) consumer.close();
         else consumer.close(CloseOptions.timeout(Duration.ZERO));
@@ -104,7 +104,7 @@ final class ConsumeLoop {
         }
     }
 
-    /// Prints up to the limit; gives the offsets to go on from.
+    /// Prints records up to the limit, and returns the offsets to commit.
     private Map<TopicPartition, OffsetAndMetadata> print(ConsumerRecords<byte[], byte[]> records) {
         Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
         try {
@@ -127,7 +127,7 @@ final class ConsumeLoop {
         return next;
     }
 
-    /// On the JVM's shutdown thread: the loop ends and leaves the group before the process does.
+    /// Runs in the shutdown hook, and lets the loop leave the group before the process exits.
     private void stop(CountDownLatch left) {
         consumer.wakeup();
         try {

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
-/// Knows when a reader has come to the ends that the partitions had at the start.
+/// Tracks whether a consumer has reached the end offsets that its partitions had when the command started.
 final class EndOffsetTracker {
     private final Map<TopicPartition, Long> remaining;
     private final boolean never;
@@ -23,12 +23,14 @@ final class EndOffsetTracker {
         return new EndOffsetTracker(ends, false);
     }
 
-    /// Who starts at a partition's end need not ask for more. Who starts behind it is told so by the node.
+    /// A partition that starts exactly at its end is finished. An offset past the end is left for the broker to
+    /// reject.
     void onStart(TopicPartition partition, long offset) {
         remaining.remove(partition, offset);
     }
 
-    /// The reader's next offset in a partition. It may jump over control records, so it and not the last record counts.
+    /// Reports the consumer's position. Unlike the last record's offset, the position also moves past control
+    /// records.
     void onPosition(TopicPartition partition, long position) {
         Long end = remaining.get(partition);
         if (end != null && position >= end) {

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "Exits with 1 if any record was not acknowledged.",
         })
 public final class ProduceCommand implements Callable<Integer> {
-    /// The compressions of Kafka; their names are what people type.
+    /// Kafka's compression codecs, spelled as users type them.
     enum Compression {
         none,
         gzip,
@@ -132,20 +132,20 @@ public final class ProduceCommand implements Callable<Integer> {
         List<Header> parsedHeaders = parseHeaders(headers);
         ProduceReport report = new ProduceReport(output, quiet);
         Failure stopped = null;
-        long noText = 0;
+        long firstNonUtf8Line = 0;
         try (InputStream in = open();
                 Producer<byte[], byte[]> producer = new KafkaProducer<>(properties())) {
             RecordReader reader = new RecordReader(in, syntax());
             stopped = sendAll(producer, reader, parsedHeaders, report);
-            noText = reader.firstLineOfNoText();
+            firstNonUtf8Line = reader.firstLineOfNoText();
         } catch (IOException e) {
             throw new Failure("cannot read " + e.getMessage(), e);
         }
-        // The producer is closed: every record has its answer.
+        // The producer is closed, so every record has completed.
         summarize(report);
-        if (noText > 0) {
+        if (firstNonUtf8Line > 0) {
             output.err()
-                    .println("chronik: line " + noText
+                    .println("chronik: line " + firstNonUtf8Line
                             + " is not valid UTF-8, and its bytes were produced unchanged; save the text as UTF-8,"
                             + " or pass --raw for binary data");
         }
@@ -162,8 +162,8 @@ public final class ProduceCommand implements Callable<Integer> {
         return 0;
     }
 
-    /// Sends until the input ends. What stops it earlier (a malformed line) is given back, so that the records before
-    /// it still get their answers.
+    /// Sends records until the input ends. Returns a failure such as a malformed line instead of throwing it, so
+    /// that the earlier records are still completed and reported.
     private @Nullable Failure sendAll(
             Producer<byte[], byte[]> producer, RecordReader reader, List<Header> headers, ProduceReport report) {
         try {

@@ -16,8 +16,8 @@ import org.apache.kafka.common.record.internal.AbstractRecords;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Says why a record was not taken: what about it, which limit, and where that is raised. Asks the cluster for what the
-/// producer does not tell.
+/// Explains why a record could not be produced: which limit it exceeded, and how to raise that limit. Queries the
+/// cluster for details that the producer's exception lacks.
 final class ProduceErrors {
     private static final String MAX_REQUEST_SIZE = "max.request.size";
 
@@ -30,13 +30,13 @@ final class ProduceErrors {
     String reason(ProducerRecord<byte[], byte[]> record, Exception error) {
         try {
             return switch (error) {
-                case RecordTooLargeException _ when isOurs(error) -> tooLargeToSend(sizeBytes(record));
+                case RecordTooLargeException _ when isProducerLimit(error) -> tooLargeToSend(sizeBytes(record));
                 case RecordTooLargeException _ ->
                     tooLarge(
                             record.topic(), sizeBytes(record), "max.message.bytes", limit(record, "max.message.bytes"));
                 case RecordBatchTooLargeException _ ->
                     tooLarge(record.topic(), sizeBytes(record), "segment.bytes", limit(record, "segment.bytes"));
-                case TimeoutException _ -> unanswered(record);
+                case TimeoutException _ -> timeoutReason(record);
                 default -> AdminResults.reason(error);
             };
         } catch (Failure failure) {
@@ -46,7 +46,7 @@ final class ProduceErrors {
         }
     }
 
-    /// Of a batch with nothing but this record, before compression: what limits are about.
+    /// The uncompressed size of a batch that holds only this record. Size limits apply to batches.
     static long sizeBytes(ProducerRecord<byte[], byte[]> record) {
         return AbstractRecords.estimateSizeInBytesUpperBound(
                 RecordBatch.CURRENT_MAGIC_VALUE,
@@ -63,8 +63,8 @@ final class ProduceErrors {
                 + "`, or compress with -z zstd";
     }
 
-    /// The producer's own limit counts before compression.
-    private static boolean isOurs(Exception error) {
+    /// Whether the producer's own limit was exceeded. That limit applies before compression.
+    private static boolean isProducerLimit(Exception error) {
         String message = String.valueOf(error.getMessage());
         return message.contains(MAX_REQUEST_SIZE) || message.contains("buffer.memory");
     }
@@ -84,8 +84,8 @@ final class ProduceErrors {
         }
     }
 
-    /// The producer waits as well for a topic or a partition that does not exist.
-    private String unanswered(ProducerRecord<byte[], byte[]> record) {
+    /// The producer also times out when the topic or partition does not exist.
+    private String timeoutReason(ProducerRecord<byte[], byte[]> record) {
         Integer partition = record.partition();
         try (Admin admin = connection.admin()) {
             int count = Topics.named(admin, List.of(record.topic()))

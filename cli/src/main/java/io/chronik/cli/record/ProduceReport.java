@@ -8,14 +8,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
-/// Counts and prints what became of each record. Told by the producer's own thread, read by the command's: every method
-/// holds the lock.
+/// Counts and prints the outcome of each record. The producer's I/O thread and the command's thread both use it, so
+/// its methods are synchronized.
 final class ProduceReport {
-    /// One acknowledged record. `offset` is -1 and `timestamp` (milliseconds) may be -1 where the cluster does not tell
-    /// (acks=0).
+    /// One acknowledged record. With acks=0, `offset` is -1, and `timestamp` (milliseconds) may be -1.
     private record Produced(String topic, int partition, long offset, long timestamp) {}
 
-    /// A record that was not taken, and why.
+    /// A record that failed, and its error.
     record Failed(ProducerRecord<byte[], byte[]> record, Exception error) {}
 
     private final PrintWriter out;
@@ -36,7 +35,7 @@ final class ProduceReport {
         sent++;
     }
 
-    /// Exactly one of the two is meant: with an `error` the metadata has no offset.
+    /// The producer's callback. If `error` is set, `metadata` has no offset.
     synchronized void onCompletion(
             ProducerRecord<byte[], byte[]> record, RecordMetadata metadata, @Nullable Exception error) {
         if (error == null) {
@@ -48,7 +47,7 @@ final class ProduceReport {
             onFailure(record, error);
         }
         if (acknowledged + failed == sent) {
-            out.flush(); // a person who types line by line sees each answer at once
+            out.flush(); // An interactive user sees each result immediately.
         }
     }
 
@@ -79,7 +78,7 @@ final class ProduceReport {
         return acknowledged;
     }
 
-    /// What the one line of a failed command is about.
+    /// The failure to report in the command's error message.
     synchronized Optional<Failed> firstFailure() {
         return Optional.ofNullable(firstFailure);
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/// Writes records. The bytes of keys and values are not changed on the way; `Terminal` does that where it must.
+/// Writes records with their keys and values unchanged. `Terminal` escapes them if the output is a terminal.
 final class RecordPrinter {
     /// The bytes to print for a record.
     interface Rendering {

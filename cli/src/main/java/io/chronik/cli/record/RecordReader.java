@@ -13,19 +13,19 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one record per line, without the line's end; the last line needs none. What cannot be read is a `Failure` that
-/// names the line.
+/// Reads one record per line, without the line ending. The last line needs no line ending. Invalid input causes a
+/// `Failure` that names the line.
 final class RecordReader {
-    /// A record to be: a null value is a tombstone.
+    /// A record to produce. A null value is a tombstone.
     @SuppressWarnings("ArrayRecordComponent") // bytes on their way to the producer, never compared
     record Line(byte @Nullable [] key, byte @Nullable [] value) {}
 
-    /// What the input is made of.
+    /// How to interpret the input.
     enum Lines {
-        /// As programs save text: with a byte-order mark, in UTF-16, with line ends of Windows. None of it is in the
-        /// records, which are UTF-8. Bytes that are no text stay as they are.
+        /// Text, possibly with a byte-order mark, in UTF-16, or with Windows line endings. Records are UTF-8
+        /// without any of these. Bytes that are not valid text are kept unchanged.
         TEXT,
-        /// Each line feed ends a record, and every other byte belongs to one.
+        /// Bytes. A line feed ends a record, and every other byte is part of one.
         RAW
     }
 
@@ -46,7 +46,7 @@ final class RecordReader {
     private long lineNumber;
     private long firstLineOfNoText;
 
-    /// Reads the first bytes.
+    /// Blocks to read the first bytes, which show the encoding.
     RecordReader(InputStream in, Syntax syntax) {
         this.in = syntax.lines == Lines.RAW ? in : text(in);
         this.syntax = syntax;
@@ -82,7 +82,7 @@ final class RecordReader {
         }
     }
 
-    /// The number of the first line so far that was to be text and is not in UTF-8; 0 when there is none.
+    /// The number of the first line so far that is not valid UTF-8, or 0 if there is none. Always 0 for raw input.
     long firstLineOfNoText() {
         return firstLineOfNoText;
     }
@@ -100,7 +100,8 @@ final class RecordReader {
         return bytes.length == 0 || (syntax.lines == Lines.TEXT && Arrays.equals(bytes, END_OF_DOS_TEXT));
     }
 
-    /// Some spreadsheets still end lines as old Macs did: all would be one record.
+    /// Some spreadsheets still end lines with a carriage return only, which would turn the whole input into one
+    /// record.
     private void requireLineFeeds(byte[] bytes) {
         if (syntax.lines == Lines.TEXT && indexOf(bytes, new byte[] {'\r'}) >= 0) {
             throw new Failure(
@@ -109,7 +110,7 @@ final class RecordReader {
         }
     }
 
-    /// Where lines have keys, one of blanks only is a gap between records.
+    /// With a key delimiter, a blank line is skipped.
     private boolean isGap(byte[] bytes) {
         if (syntax.keyDelimiter.length == 0 || indexOf(bytes, syntax.keyDelimiter) >= 0) {
             return false;
@@ -127,7 +128,7 @@ final class RecordReader {
         return last >= 0 && bytes[last] == '\r' ? Arrays.copyOf(bytes, last) : bytes;
     }
 
-    /// Gives whether the line ended in a line feed.
+    /// Returns whether the line ended with a line feed.
     private boolean readLine() {
         while (true) {
             for (int i = position; i < limit; i++) {

@@ -23,7 +23,7 @@ final class RecordSelection {
         return matcher.matches(record);
     }
 
-    /// The command has read all that there is for now, or ends.
+    /// Called when the command has read all available records, or is about to exit.
     void onCaughtUp() {
         if (isHintDecided || !hasRecords) return;
         isHintDecided = true;

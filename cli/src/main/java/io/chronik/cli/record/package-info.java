@@ -1,4 +1,5 @@
-/// `chronik produce` and `chronik consume`: records between the terminal and a topic.
+/// `chronik produce` and `chronik consume`, built on Kafka's producer and consumer. Filters come from
+/// `io.chronik.admin.record`. Start reading at [ProduceCommand] or [ConsumeCommand].
 @NullMarked
 package io.chronik.cli.record;
 

@@ -1,4 +1,5 @@
-/// `chronik security`: who may come into a cluster, and how. Users and rules are in the packages below.
+/// `chronik security`. [SecurityCommand] lists the subcommands, which are in the packages `tls` (certificates),
+/// `user` (SCRAM users), `acl` and `check`.
 @NullMarked
 package io.chronik.cli.security;
 

@@ -19,7 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// A [DemoShop] at work: ten orders a second, a group that keeps up with them, and one that falls behind.
+/// Runs a [DemoShop]: ten orders per second, one consumer group that keeps up, and one that falls behind.
 public final class Demo {
     public static final String WHAT =
             "producing to demo-orders, demo-payments and demo-customers; the consumer group demo-billing"
@@ -28,7 +28,7 @@ public final class Demo {
     private static final long SALE_MS = 100;
     private static final int PAST_SALES = 3_000;
 
-    /// The slow group takes one order in the time of so many.
+    /// The slow group consumes one order for every this many that are produced.
     private static final int SALES_PER_BILL = 2;
 
     private final Map<String, Object> properties;
@@ -36,12 +36,12 @@ public final class Demo {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-    /// `properties` are those of a client.
+    /// `properties` are Kafka client properties.
     public Demo(Map<String, Object> properties) {
         this.properties = properties;
     }
 
-    /// Makes the topics and their last five minutes, unless they exist.
+    /// Creates the topics with five minutes of history, unless they exist.
     public void prepare() {
         Map<String, String> hour = Map.of("retention.ms", "3600000", "segment.ms", "600000");
         try (Admin admin = Admin.create(properties);
@@ -56,7 +56,7 @@ public final class Demo {
         }
     }
 
-    /// Until [#stop], or until the cluster refuses.
+    /// Runs until [#stop] is called or the cluster returns an error.
     public void run() {
         try (var producer = producer();
                 var shipping = consumer("demo-shipping", 500);
@@ -75,7 +75,7 @@ public final class Demo {
         }
     }
 
-    /// Gives the groups a moment to leave, so that their offsets can be reset at once.
+    /// Waits briefly for the consumers to leave their groups, so that the offsets can be reset immediately.
     public void stop() {
         stopped.countDown();
         ended.completeOnTimeout(false, 2, TimeUnit.SECONDS).join();

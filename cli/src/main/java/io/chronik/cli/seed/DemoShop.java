@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/// Makes up what happens in a small shop: customers, their orders, and the payments for those.
+/// Generates the data of a small shop: customers, orders and payments.
 final class DemoShop {
     static final String CUSTOMERS = "demo-customers";
     static final String ORDERS = "demo-orders";
@@ -49,7 +49,7 @@ final class DemoShop {
                 .toList();
     }
 
-    /// An order and its payment; now and then the customer has changed, too.
+    /// An order and its payment, and occasionally an update of the customer.
     List<ProducerRecord<String, String>> sale(long timeMs) {
         String id = "o-" + timeMs / 10 % 100_000_000;
         String customer = "c-" + random.nextInt(CUSTOMER_COUNT);

@@ -34,7 +34,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
-/// Topics that a node makes at its start unless they exist, and the first records of those that it has made.
+/// The topics that a node creates at startup if they do not exist, and the initial records of those that it
+/// creates.
 public final class Seed {
     public static final String VARIABLE = "KAFKA_CREATE_TOPICS";
 
@@ -48,7 +49,7 @@ public final class Seed {
 
     private Seed() {}
 
-    /// Finds what is wrong with either, as far as that takes no cluster.
+    /// Parses `--seed` and `KAFKA_CREATE_TOPICS`, and validates everything that can be checked without a cluster.
     public static Seed read(@Nullable Path file, Map<String, String> environment) {
         Seed seed = new Seed();
         String separator = environment.getOrDefault(VARIABLE + "_SEPARATOR", ",");
@@ -127,7 +128,7 @@ public final class Seed {
         return topics.values();
     }
 
-    /// `properties` are those of a client.
+    /// Creates and fills the missing topics. `properties` are Kafka client properties.
     public void apply(Map<String, Object> properties) {
         try (Admin admin = Admin.create(properties)) {
             Set<String> existing = AdminResults.await(admin.listTopics().names());
@@ -140,7 +141,8 @@ public final class Seed {
         }
     }
 
-    /// False when it exists. Nodes that start together may be too few for its replicas at first.
+    /// Returns false if the topic exists. Retries for a while if there are too few nodes for its replicas, because
+    /// other nodes may still be starting.
     static boolean create(Admin admin, NewTopic topic) {
         long endNs = System.nanoTime() + FOR_OTHER_NODES.toNanos();
         while (true) {
@@ -159,7 +161,7 @@ public final class Seed {
         }
     }
 
-    /// A topic whose records are refused stays: clients may have written to it.
+    /// If the records are rejected, the topic is kept, because clients may already have written to it.
     private void fill(Map<String, Object> properties, String topic) {
         List<NewRecord> own = records.get(topic);
         if (own == null) return;

@@ -1,4 +1,5 @@
-/// What a new cluster is filled with: the topics and records of `--seed` and `KAFKA_CREATE_TOPICS`, and the demo.
+/// Initial data for a cluster: [Seed] handles `--seed` and `KAFKA_CREATE_TOPICS`, and [Demo] generates demo
+/// traffic. Both use ordinary Kafka clients.
 @NullMarked
 package io.chronik.cli.seed;
 

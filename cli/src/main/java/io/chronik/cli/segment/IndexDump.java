@@ -24,7 +24,7 @@ final class IndexDump {
 
     private IndexDump() {}
 
-    /// Gives whether the entries ascend and the file ends with a whole one.
+    /// Prints an offset index. Returns whether the entries ascend and the last one is complete.
     static boolean ofOffsets(Path file, Output output) throws IOException {
         long baseOffset = SegmentName.baseOffset(file);
         ByteBuffer bytes = entries(file, 2 * Integer.BYTES);
@@ -42,7 +42,7 @@ final class IndexDump {
         return show(file, output, table, entries, ascending && !bytes.hasRemaining());
     }
 
-    /// As `ofOffsets`, for timestamps.
+    /// Like [#ofOffsets], for a time index.
     static boolean ofTimes(Path file, Output output) throws IOException {
         long baseOffset = SegmentName.baseOffset(file);
         ByteBuffer bytes = entries(file, Long.BYTES + Integer.BYTES);

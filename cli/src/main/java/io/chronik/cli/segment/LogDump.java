@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `chronik log dump`: reads files only, never changes one, and may look at a running node's.
+/// `chronik log dump`. It only reads files, so it is safe to use on a running node.
 @Command(
         name = "dump",
         description = {

@@ -15,7 +15,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// One record of a dump. Keys and values that are no UTF-8 text are base64, marked as such.
+/// Formats one record of a dump. Keys and values that are not UTF-8 text are shown in base64 and marked as such.
 final class RecordDump {
     private RecordDump() {}
 
@@ -87,7 +87,7 @@ final class RecordDump {
         }
     }
 
-    /// Null when the bytes are no text: not UTF-8, or with control characters that would confuse a terminal.
+    /// Null if the bytes are not UTF-8, or contain control characters that would confuse a terminal.
     private static @Nullable String textOf(ByteBuffer bytes) {
         try {
             String text = UTF_8.newDecoder().decode(bytes.duplicate()).toString();

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Prints a segment: a line per batch, with `records` one per record, and a last line that sums up or says where the
-/// damage is. Columns have fixed widths, because a segment is printed while it is read.
+/// Prints a segment: one line per batch, optionally one per record, and a summary. Columns have fixed widths,
+/// because the segment is printed while it is read.
 final class SegmentDump {
     private static final String COLUMNS = "%-10s  %-12s  %-12s  %-7s  %-9s  %-5s  %-13s  %-10s  %-14s  %-8s  %s";
 
@@ -49,7 +49,7 @@ final class SegmentDump {
         this.records = records;
     }
 
-    /// Gives whether everything in the file is intact.
+    /// Returns whether the whole file is intact.
     boolean run() throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             if (!output.isJson()) {

@@ -7,13 +7,14 @@ import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Walks through a segment file batch by batch and checks each as recovery would: length, magic, CRC, offsets in order.
-/// Stops at the first thing that is wrong, because what follows cannot be told from noise.
+/// Reads a segment file batch by batch, and validates each batch as recovery does: length, magic, CRC and offset
+/// order. Stops at the first error, because nothing after it can be trusted.
 ///
-/// baseOffset int64 | batchLength int32 | partitionLeaderEpoch int32 | magic int8 | ... ; batchLength counts what is
-/// behind it.
+///     baseOffset int64 | batchLength int32 | partitionLeaderEpoch int32 | magic int8 | ...
+///
+/// `batchLength` counts the bytes that follow it.
 public final class SegmentFileScanner {
-    /// What stands at a position of the file.
+    /// What was found at a position in the file.
     public sealed interface Finding {
         long position();
     }
@@ -21,10 +22,10 @@ public final class SegmentFileScanner {
     /// An intact batch.
     public record Intact(long position, RecordBatch batch) implements Finding {}
 
-    /// Not an intact batch. `reason` is a sentence for people.
+    /// A corrupt batch. `reason` is human-readable.
     public record Damage(long position, String reason) implements Finding {}
 
-    /// Only zero bytes from here to the end of the file: space allocated ahead.
+    /// Preallocated space: only zeros from here to the end of the file.
     public record ZeroTail(long position, long sizeBytes) implements Finding {}
 
     private static final int LENGTH_AT = 8;
@@ -40,14 +41,14 @@ public final class SegmentFileScanner {
     private int leaderEpoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
     private boolean stopped;
 
-    /// `baseOffset` is the lowest offset that may be in the file: what its name says.
+    /// `baseOffset` comes from the file name, and is the lowest offset that the file may contain.
     public SegmentFileScanner(FileChannel file, long baseOffset) throws IOException {
         this.file = file;
         this.fileSize = file.size();
         this.nextOffset = baseOffset;
     }
 
-    /// The next finding, or empty at the end of the file or behind the first finding that is not an intact batch.
+    /// The next finding. Empty at the end of the file, and after any finding other than an intact batch.
     public Optional<Finding> next() throws IOException {
         if (stopped || position == fileSize) {
             return Optional.empty();
@@ -111,7 +112,7 @@ public final class SegmentFileScanner {
         return new Damage(position, reason);
     }
 
-    /// A damaged length can claim a gigabyte: large ones are mapped and not read into the heap.
+    /// A corrupt length can claim a gigabyte, so large batches are memory-mapped instead of read into the heap.
     private ByteBuffer batchBytes(long size) throws IOException {
         return size <= LARGEST_READ_BYTES
                 ? bytes(position, (int) size)

@@ -10,7 +10,7 @@ final class SegmentName {
 
     private SegmentName() {}
 
-    /// 0 for a file that was renamed: then nothing is known.
+    /// Returns 0 if the file was renamed and its base offset is unknown.
     static long baseOffset(Path file) {
         Matcher name = BASE_OFFSET.matcher(file.getFileName().toString());
         try {

@@ -1,4 +1,5 @@
-/// `chronik log dump`: reads the files of a partition without a running node.
+/// `chronik log dump`: prints and verifies a partition's files without a running node. Uses Kafka's record classes
+/// rather than the `log` module. Start reading at [LogDump].
 @NullMarked
 package io.chronik.cli.segment;
 

@@ -87,7 +87,8 @@ final class TopicAlter extends ClientCommand {
         return results.show(output);
     }
 
-    /// Gives the topics that can go on: all of them when there is no setting to change.
+    /// Returns the topics to continue with: those whose settings were changed, or all if there is no setting to
+    /// change.
     private List<String> alterConfigs(Admin admin, List<String> topics, ItemResults results) {
         List<AlterConfigOp> changes = changes();
         if (changes.isEmpty()) {
@@ -95,13 +96,13 @@ final class TopicAlter extends ClientCommand {
         }
         Map<ConfigResource, java.util.Collection<AlterConfigOp>> request = new LinkedHashMap<>();
         topics.forEach(topic -> request.put(resource(topic), changes));
-        var answers = admin.incrementalAlterConfigs(request, new AlterConfigsOptions().validateOnly(dryRun))
+        var responses = admin.incrementalAlterConfigs(request, new AlterConfigsOptions().validateOnly(dryRun))
                 .values();
         List<String> altered = new ArrayList<>();
         for (String topic : topics) {
             if (partitions == null) {
-                results.await(topic, AdminResults.resultFor(resource(topic), answers), statusWhenOk());
-            } else if (results.succeeds(topic, AdminResults.resultFor(resource(topic), answers))) {
+                results.await(topic, AdminResults.resultFor(resource(topic), responses), statusWhenOk());
+            } else if (results.succeeds(topic, AdminResults.resultFor(resource(topic), responses))) {
                 altered.add(topic);
             }
         }
@@ -111,9 +112,9 @@ final class TopicAlter extends ClientCommand {
     private void addPartitions(Admin admin, List<String> topics, int count, ItemResults results) {
         Map<String, NewPartitions> request = new LinkedHashMap<>();
         topics.forEach(topic -> request.put(topic, NewPartitions.increaseTo(count)));
-        var answers = admin.createPartitions(request, new CreatePartitionsOptions().validateOnly(dryRun))
+        var responses = admin.createPartitions(request, new CreatePartitionsOptions().validateOnly(dryRun))
                 .values();
-        results.awaitAll(topics, answers, statusWhenOk());
+        results.awaitAll(topics, responses, statusWhenOk());
     }
 
     private List<AlterConfigOp> changes() {

@@ -64,12 +64,12 @@ final class TopicCreate extends ClientCommand {
                 .map(name -> new NewTopic(name, Optional.ofNullable(partitions), Optional.ofNullable(replicas))
                         .configs(configs))
                 .toList();
-        var answers = admin.createTopics(topics, new CreateTopicsOptions().validateOnly(dryRun))
+        var responses = admin.createTopics(topics, new CreateTopicsOptions().validateOnly(dryRun))
                 .values();
         ItemResults results = new ItemResults(admin, NotFound.Kind.topic);
         for (NewTopic topic : topics) {
             results.await(
-                    topic.name(), AdminResults.resultFor(topic.name(), answers), dryRun ? "would be created" : "ok");
+                    topic.name(), AdminResults.resultFor(topic.name(), responses), dryRun ? "would be created" : "ok");
         }
         if (ifNotExists) {
             results.treatAsSuccess("TOPIC_ALREADY_EXISTS", "exists");

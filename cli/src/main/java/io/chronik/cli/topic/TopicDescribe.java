@@ -59,12 +59,12 @@ final class TopicDescribe extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         List<String> topics = TopicSelection.names(admin, names, regex, false);
-        var answers = admin.describeTopics(topics).topicNameValues();
+        var responses = admin.describeTopics(topics).topicNameValues();
         List<TopicDetails> found = new ArrayList<>();
         boolean failed = false;
         for (String topic : topics) {
             try {
-                TopicDescription description = AdminResults.await(AdminResults.resultFor(topic, answers));
+                TopicDescription description = AdminResults.await(AdminResults.resultFor(topic, responses));
                 found.add(TopicDetails.of(admin, description));
             } catch (Failure e) {
                 if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {

@@ -10,12 +10,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicListing;
 
-/// Which topics a command means: exact names, or all topics whose whole name matches one of the expressions.
+/// Resolves a command's topic arguments, which are exact names or regular expressions for whole names.
 final class TopicSelection {
     private TopicSelection() {}
 
-    /// The names as given, or with `regex` the sorted names of existing topics that match any of them. Internal topics
-    /// only match when `internal` is set. Nothing matching is a failure: the person expected something.
+    /// The names as given or, with `regex`, the sorted names of the existing topics that match any of them.
+    /// Internal topics match only if `internal` is set. Fails if nothing matches.
     static List<String> names(Admin admin, List<String> given, boolean regex, boolean internal) {
         if (!regex) {
             return given.stream().distinct().toList();

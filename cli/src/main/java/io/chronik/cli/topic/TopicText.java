@@ -4,7 +4,7 @@ import io.chronik.admin.cluster.TopicDetails;
 import io.chronik.cli.output.Table;
 import java.io.PrintWriter;
 
-/// A topic, as `chronik topic describe` prints it for people.
+/// The text output of `chronik topic describe`.
 final class TopicText {
     private TopicText() {}
 

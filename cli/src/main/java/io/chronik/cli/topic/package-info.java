@@ -1,4 +1,5 @@
-/// `chronik topic`: create, list, describe, alter and delete topics.
+/// `chronik topic`: create, list, describe, alter and delete topics with Kafka's admin client. [TopicCommand] lists
+/// the subcommands.
 @NullMarked
 package io.chronik.cli.topic;
 

@@ -47,14 +47,14 @@ final class TransactionAbort extends ClientCommand {
             paramLabel = TransactionStart.SYNTAX,
             converter = Converters.ToTransactionStart.class,
             description = "Abort the hanging transaction that starts at this offset. Can be repeated.")
-    private List<TransactionStart> places = List.of();
+    private List<TransactionStart> starts = List.of();
 
     @Option(names = "--dry-run", description = "Show which transactions would be aborted, without aborting them.")
     private boolean dryRun;
 
     @Override
     protected void checkUsage() {
-        if (ids.isEmpty() && places.isEmpty()) {
+        if (ids.isEmpty() && starts.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),
                     "missing transaction; pass a transactional ID or --hanging " + TransactionStart.SYNTAX);
@@ -63,24 +63,24 @@ final class TransactionAbort extends ClientCommand {
 
     @Override
     protected int run(Admin admin) {
-        TransactionAborter aborting = new TransactionAborter(admin, connection.timeoutMs(), dryRun);
-        aborting.checkPartitions(places);
+        TransactionAborter aborter = new TransactionAborter(admin, connection.timeoutMs(), dryRun);
+        aborter.checkPartitions(starts);
         ItemResults results = new ItemResults(admin, NotFound.Kind.transaction);
         var described = admin.describeTransactions(ids);
         for (String id : ids.stream().distinct().toList()) {
             KafkaFuture<TransactionDescription> answer = described.description(id);
-            // An unknown id would be made by fencing it.
+            // Describe the ID first, because fencing an unknown one would create it.
             if (results.succeeds(id, answer)) {
                 results.await(
                         id,
-                        aborting.byId(
+                        aborter.byId(
                                 id,
                                 TransactionStatus.of(AdminResults.await(answer).state())),
                         done());
             }
         }
-        for (TransactionStart place : places.stream().distinct().toList()) {
-            results.await(place.toString(), aborting.hanging(place), done());
+        for (TransactionStart start : starts.stream().distinct().toList()) {
+            results.await(start.toString(), aborter.hanging(start), done());
         }
         return results.show(output);
     }

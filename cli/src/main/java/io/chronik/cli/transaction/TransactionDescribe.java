@@ -33,13 +33,13 @@ final class TransactionDescribe extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         PartitionTransactions writes = PartitionTransactions.everywhere(admin);
-        var answers = admin.describeTransactions(ids);
+        var responses = admin.describeTransactions(ids);
         List<TransactionDetails> found = new ArrayList<>();
         boolean failed = false;
         for (String id : ids.stream().distinct().toList()) {
             try {
-                found.add(
-                        TransactionDetails.of(id, AdminResults.await(answers.description(id)), writes, Instant.now()));
+                found.add(TransactionDetails.of(
+                        id, AdminResults.await(responses.description(id)), writes, Instant.now()));
             } catch (Failure e) {
                 if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;

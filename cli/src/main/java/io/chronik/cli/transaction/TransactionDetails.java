@@ -14,7 +14,8 @@ import java.util.List;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that `chronik transactions describe` says about one. `since` and `ageMs` are null when it is not open.
+/// One transaction in the output of `chronik transactions describe`. `since` and `ageMs` are null unless it is
+/// open.
 record TransactionDetails(
         String transactionalId,
         TransactionStatus state,
@@ -26,7 +27,7 @@ record TransactionDetails(
         @Nullable Long ageMs,
         long blockedRecords,
         List<BlockedPartition> partitions) {
-    /// Of a transaction that ends only when an outer one does (KIP-939).
+    /// The timeout of a transaction that takes part in an external two-phase commit (KIP-939).
     private static final long NO_TIMEOUT = Integer.MAX_VALUE;
 
     static TransactionDetails of(

@@ -1,4 +1,5 @@
-/// `chronik transactions`: lists, describes and aborts transactions.
+/// `chronik transactions`: list, describe and abort transactions. The logic is in `io.chronik.admin.transaction`.
+/// [TransactionCommand] lists the subcommands.
 @NullMarked
 package io.chronik.cli.transaction;
 

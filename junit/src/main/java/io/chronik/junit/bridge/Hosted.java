@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/// A node on the other side. What fails is an `IllegalStateException`.
+/// The extension's view of a node in the other class loader. Failures are thrown as `IllegalStateException`.
 public interface Hosted {
     record DeclaredTopic(String name, int partitions, Map<String, String> configs) {}
 
-    /// Gives the port of clients, which is the same for every later start.
+    /// Starts the node and returns its client port, which stays the same across restarts.
     int start(Path directory, Map<String, String> settings);
 
     void stop();
 
-    /// Leaves nothing but these topics, empty.
+    /// Removes what earlier tests left behind, and provides these topics, empty.
     void clean(List<DeclaredTopic> topics);
 
     void slow(Duration delay);

@@ -1,4 +1,4 @@
-/// All that the class loader of the tests and that of the node have in common. Not for users.
+/// The only types that the tests' class loader and the node's class loader share: see [Hosted]. Not a public API.
 @NullMarked
 package io.chronik.junit.bridge;
 

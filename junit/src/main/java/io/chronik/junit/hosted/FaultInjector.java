@@ -20,7 +20,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.jspecify.annotations.Nullable;
 
-/// What a test wants to go wrong, between the clients and the node. Any thread.
+/// Injects the faults that a test asks for between the clients and the node. Thread-safe.
 final class FaultInjector {
     private final AtomicInteger refusalsLeft = new AtomicInteger();
     private final Set<TopicIdPartition> leaderless = ConcurrentHashMap.newKeySet();
@@ -65,7 +65,8 @@ final class FaultInjector {
         };
     }
 
-    /// For all partitions of the request: a producer sends the others again without the one that has no leader.
+    /// The error applies to the whole request. The producer then retries the partitions that have a leader
+    /// separately.
     private Errors errorFor(ProduceRequestData request) {
         if (refusalsLeft.getAndUpdate(left -> Math.max(0, left - 1)) > 0) return refusal;
         boolean isLed = request.topicData().stream()
@@ -74,7 +75,7 @@ final class FaultInjector {
         return isLed ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER;
     }
 
-    /// Versions of the protocol name a topic by one or the other.
+    /// A request identifies a topic by name or by ID, depending on its version.
     private boolean isLeaderless(@Nullable String name, Uuid id, int partition) {
         return leaderless.stream()
                 .anyMatch(lost -> lost.partition() == partition

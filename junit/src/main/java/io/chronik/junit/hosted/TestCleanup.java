@@ -22,8 +22,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 
-/// Takes away what a test has left in the cluster that `image` shows. Consumers that outlive it, such as the listeners
-/// of an application, keep their group, and their topics are emptied instead of deleted: offsets go on there.
+/// Removes what a test left behind in the cluster. Consumers that outlive a test, such as an application's
+/// listeners, keep their group. Their topics are emptied instead of deleted, so offsets there continue to grow.
 record TestCleanup(Admin admin, ClusterImage image) {
     void leave(List<DeclaredTopic> declared) {
         if (image.topic(org.apache.kafka.common.internals.Topic.TRANSACTION_STATE_TOPIC_NAME)
@@ -39,7 +39,7 @@ record TestCleanup(Admin admin, ClusterImage image) {
             boolean isAsDeclared =
                     declared.stream().noneMatch(topic -> topic.name().equals(name))
                             || declared.contains(new DeclaredTopic(name, partitions, configs));
-            // Kafka's protocol deletes no records of a topic that is only compacted.
+            // DeleteRecords is not allowed on a topic that is only compacted.
             if (consumed.contains(name)
                     && isAsDeclared
                     && configs.getOrDefault("cleanup.policy", "delete").contains("delete")) {
@@ -69,7 +69,7 @@ record TestCleanup(Admin admin, ClusterImage image) {
                 .all());
     }
 
-    /// Gives the topics of the others.
+    /// Returns the topics that the remaining groups consume.
     private Set<String> deleteIdleGroups() {
         List<String> groups = AdminResults.await(
                         admin.listGroups(ListGroupsOptions.forConsumerGroups()).all())

@@ -113,7 +113,7 @@ final class PartitionEnds implements AutoCloseable {
                 int node = image.partition(partition).orElseThrow().leader();
                 ask(node, leader -> {
                     search.next.search(
-                            isolation -> new LeaderClient(leader.wire(), leader.node(), isolation).log(partition),
+                            isolation -> new LeaderClient(leader.nodeClient(), leader.node(), isolation).log(partition),
                             ends.getOrDefault(partition, 0L),
                             hasTime);
                     return search;

@@ -73,7 +73,7 @@ final class AclAdd extends AdministratorCommand {
     @Override
     protected void checkUsage() {
         try {
-            var _ = rules();
+            var _ = acls();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
@@ -81,38 +81,38 @@ final class AclAdd extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        List<AclBinding> rules = rules();
-        rules.stream()
-                .flatMap(rule -> AclHost.whyNeverMatches(rule.entry().host()).stream())
+        List<AclBinding> acls = acls();
+        acls.stream()
+                .flatMap(acl -> AclHost.whyNeverMatches(acl.entry().host()).stream())
                 .distinct()
                 .forEach(why -> output.warn("this ACL will match no client: " + why));
-        var answers = admin.createAcls(rules).values();
+        var responses = admin.createAcls(acls).values();
         ItemResults results = new ItemResults(admin, NotFound.Kind.rule);
-        rules.forEach(rule -> results.await(AclPolicy.text(rule), AdminResults.resultFor(rule, answers), "ok"));
+        acls.forEach(acl -> results.await(AclPolicy.text(acl), AdminResults.resultFor(acl, responses), "ok"));
         return results.show(output);
     }
 
-    /// @throws IllegalArgumentException for a rule that would never count
-    private List<AclBinding> rules() {
+    /// @throws IllegalArgumentException for an ACL that could never match
+    private List<AclBinding> acls() {
         String principal = AclSyntax.principal(user);
         if (!principal.startsWith(KafkaPrincipal.USER_TYPE + ":"))
             throw new IllegalArgumentException("the only supported principal type is User; use User:" + user);
-        List<AclBinding> rules = new ArrayList<>();
+        List<AclBinding> acls = new ArrayList<>();
         for (AclSyntax.AclResource target : targets) {
             for (AclOperation operation : operations) {
                 AclSyntax.requireFit(operation, target);
                 for (String host : options.hosts.isEmpty() ? List.of(AclHost.ANY) : options.hosts)
-                    rules.add(new AclBinding(
+                    acls.add(new AclBinding(
                             pattern(target),
                             new AccessControlEntry(
                                     principal, AclSyntax.aclHost(host), operation, options.permission())));
             }
         }
-        return rules.stream().distinct().toList();
+        return acls.stream().distinct().toList();
     }
 
     private ResourcePattern pattern(AclSyntax.AclResource target) {
-        // The cluster has one name, which is no beginning.
+        // The cluster resource has a fixed name, so a prefix makes no sense.
         PatternType type = target.type() == ResourceType.CLUSTER ? PatternType.LITERAL : options.pattern.kafka;
         boolean isStarred = target.name().length() > 1 && target.name().endsWith("*");
         if (target.type() == ResourceType.TOPIC && isStarred)

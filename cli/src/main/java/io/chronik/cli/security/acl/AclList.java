@@ -48,22 +48,22 @@ final class AclList extends AdministratorCommand {
                 : new ResourcePatternFilter(target.type(), target.name(), PatternType.MATCH);
         AccessControlEntryFilter entry = new AccessControlEntryFilter(
                 user == null ? null : AclSyntax.principal(user), null, AclOperation.ANY, AclPermissionType.ANY);
-        List<ListedAcl> rules = ListedAcl.sorted(AdminResults.await(
+        List<ListedAcl> acls = ListedAcl.sorted(AdminResults.await(
                 admin.describeAcls(new AclBindingFilter(about, entry)).values()));
-        output.show(rules, out -> table(rules).print(out));
+        output.show(acls, out -> table(acls).print(out));
         return 0;
     }
 
-    static Table table(List<ListedAcl> rules) {
+    static Table table(List<ListedAcl> acls) {
         Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "NAME", "PATTERN", "HOST");
-        rules.forEach(rule -> table.row(
-                rule.principal(),
-                rule.permission(),
-                rule.operation(),
-                rule.resource(),
-                rule.name(),
-                rule.pattern(),
-                rule.host()));
+        acls.forEach(acl -> table.row(
+                acl.principal(),
+                acl.permission(),
+                acl.operation(),
+                acl.resource(),
+                acl.name(),
+                acl.pattern(),
+                acl.host()));
         return table;
     }
 }

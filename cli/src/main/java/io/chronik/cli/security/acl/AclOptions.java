@@ -5,9 +5,9 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import picocli.CommandLine.Option;
 
-/// What a rule says besides who may do what with what.
+/// The options that `acl add` and `acl remove` share: pattern type, permission and hosts.
 final class AclOptions {
-    /// Kafka's words, as people write them.
+    /// Kafka's pattern types, spelled as users type them.
     enum Pattern {
         literal(PatternType.LITERAL),
         prefixed(PatternType.PREFIXED);

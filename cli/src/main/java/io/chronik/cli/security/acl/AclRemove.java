@@ -78,8 +78,8 @@ final class AclRemove extends AdministratorCommand {
         else removed.addAll(AdminResults.await(admin.deleteAcls(filters()).all()));
         if (removed.isEmpty())
             throw new Failure("no ACL matches; run `chronik security acl list " + user + "` to see the existing ones");
-        List<ListedAcl> rules = ListedAcl.sorted(removed);
-        output.show(rules, out -> AclList.table(rules).print(out));
+        List<ListedAcl> acls = ListedAcl.sorted(removed);
+        output.show(acls, out -> AclList.table(acls).print(out));
         return 0;
     }
 
@@ -103,7 +103,8 @@ final class AclRemove extends AdministratorCommand {
         return new ResourcePatternFilter(target.type(), target.name(), type);
     }
 
-    /// Without one, any host. An address is looked for as written, and as `acl add` stores it.
+    /// The hosts to match, where null matches any. An address is matched both as written and in the canonical form
+    /// that `acl add` stores.
     private List<@Nullable String> hosts() {
         List<@Nullable String> hosts = new ArrayList<>(options.hosts);
         options.hosts.stream()

@@ -17,13 +17,13 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Kafka's words for rights, as people write them: `AlterConfigs`, `alter-configs` and `ALTER_CONFIGS` are the same.
-/// Pure.
+/// Parses principals, operations, resources and hosts from the command line. `AlterConfigs`, `alter-configs` and
+/// `ALTER_CONFIGS` are the same operation.
 final class AclSyntax {
     static final String OPERATIONS = "read|write|create|delete|alter|describe|all|...";
     private static final Pattern TYPED = Pattern.compile("[A-Za-z]+:.+", Pattern.DOTALL);
 
-    /// Something that rights are about. There is one cluster, and its name is always the same.
+    /// A resource that ACLs apply to. The cluster resource always has the same name.
     record AclResource(ResourceType type, String name) {
         @Override
         public String toString() {
@@ -33,7 +33,7 @@ final class AclSyntax {
 
     private AclSyntax() {}
 
-    /// `ann` is `User:ann`; whoever writes a type means it.
+    /// Turns `ann` into `User:ann`. An explicit principal type is kept.
     static String principal(String written) {
         return TYPED.matcher(written).matches() ? written : KafkaPrincipal.USER_TYPE + ":" + written;
     }
@@ -49,7 +49,7 @@ final class AclSyntax {
                         + offer(known.stream().map(AclSyntax::lower).toList(), written)));
     }
 
-    /// `topic:orders`, `cluster`.
+    /// Parses a resource such as `topic:orders` or `cluster`.
     static AclResource target(String written) {
         int colon = written.indexOf(':');
         String kind = colon < 0 ? written : written.substring(0, colon);
@@ -72,7 +72,7 @@ final class AclSyntax {
         return new AclResource(type, name);
     }
 
-    /// Refuses what Kafka has no use for: nobody ever asks whether somebody may write a group.
+    /// Rejects an operation that Kafka never checks for this resource type, such as WRITE on a group.
     static void requireFit(AclOperation operation, AclResource target) {
         var possible = AuthorizedOperations.OF.get(target.type);
         if (operation == AclOperation.ALL || possible == null || possible.contains(operation)) return;

@@ -30,8 +30,8 @@ import picocli.CommandLine.Spec;
 public final class CanCommand extends AdministratorCommand {
     private static final String LOOPBACK = "127.0.0.1";
 
-    /// `operation` and `resource` are Kafka's words.
-    private record Answer(
+    /// `operation` and `resource` use Kafka's names. `rule` is the ACL or setting that decided.
+    private record Result(
             String principal, String operation, String resource, String host, boolean allowed, String rule) {}
 
     @Spec
@@ -84,14 +84,14 @@ public final class CanCommand extends AdministratorCommand {
         if (host == null && state.enabled() && state.policy().dependsOnHost(principal, target.type(), target.name()))
             output.warn("some of these ACLs depend on the client's address; this result is for " + LOOPBACK
                     + ", so pass --host to check another address");
-        Answer answer = new Answer(
+        Result result = new Result(
                 principal,
                 operation.name(),
                 target.type() + ":" + target.name(),
                 host == null ? LOOPBACK : host,
                 verdict.allowed(),
                 verdict.rule());
-        output.show(answer, out -> out.println((answer.allowed ? "yes: " : "no: ") + answer.rule));
-        return answer.allowed ? 0 : 1;
+        output.show(result, out -> out.println((result.allowed ? "yes: " : "no: ") + result.rule));
+        return result.allowed ? 0 : 1;
     }
 }

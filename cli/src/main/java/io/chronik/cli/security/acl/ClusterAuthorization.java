@@ -22,7 +22,8 @@ import org.apache.kafka.common.utils.internals.SecurityUtils;
 public final class ClusterAuthorization {
     private ClusterAuthorization() {}
 
-    /// With the settings of one live node. All nodes have the same, unless their files differ.
+    /// Uses the settings of one active node. They are the same on all nodes, unless their configuration files
+    /// differ.
     public static AuthorizationState of(Admin admin) {
         Map<String, String> settings =
                 BrokerSettings.of(admin, ClusterNodes.of(admin).preferredNode().id());
@@ -32,7 +33,7 @@ public final class ClusterAuthorization {
         return AuthorizationState.of(settings, ListedAcl.acls(admin), hasUsers);
     }
 
-    /// As the cluster would decide. `ALL` is allowed when each operation on the resource is.
+    /// Decides as the cluster's authorizer would. `ALL` is allowed if every operation on the resource is.
     static AclPolicy.Verdict judge(
             AuthorizationState state,
             String principal,
@@ -59,7 +60,7 @@ public final class ClusterAuthorization {
                                         .toList())));
     }
 
-    /// Whoever may create or delete topics in the whole cluster needs no ACL on the topic.
+    /// A user who may create or delete topics on the cluster resource needs no ACL on the topic.
     private static AclPolicy.Verdict judge(
             AuthorizationState state,
             KafkaPrincipal who,

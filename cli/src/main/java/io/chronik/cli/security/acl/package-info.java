@@ -1,4 +1,5 @@
-/// `chronik security acl` and `can`: the rules of a cluster in Kafka's words, and what follows from them.
+/// `chronik security acl` and `chronik security can`. `can` reads the cluster's ACLs and evaluates them locally
+/// with the same code as a node. Start reading at [AclCommand]; [AclSyntax] parses the arguments.
 @NullMarked
 package io.chronik.cli.security.acl;
 

@@ -23,11 +23,11 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 
-/// What a cluster says of itself, and shows to whoever connects.
+/// A cluster's security configuration, and the certificates that its listeners present.
 ///
-/// @param groups empty while a node is not reached, as each knows only its own
-/// @param users who can log in with a password
-/// @param authorities whom all nodes trust
+/// @param groups empty while any node is unreachable, because each node lists only the groups that it coordinates
+/// @param users the SCRAM users
+/// @param authorities the CAs that all nodes trust
 record ObservedSecurity(
         AuthorizationState rules,
         List<NodeView> nodes,
@@ -35,7 +35,7 @@ record ObservedSecurity(
         Optional<Set<String>> groups,
         Set<String> users,
         List<X509Certificate> authorities) {
-    /// @param shown the certificate that clients see at the node's address; empty without TLS
+    /// @param shown the certificate that the node presents to clients; empty without TLS
     record NodeView(int id, Map<String, String> settings, Optional<X509Certificate> shown) {}
 
     static ObservedSecurity of(Admin admin, ConnectionOptions connection) {

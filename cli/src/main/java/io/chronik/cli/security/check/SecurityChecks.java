@@ -22,11 +22,11 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// What is open in a cluster, what ends soon, and what is worth a look. Pure.
+/// Finds unsecured listeners, expiring certificates and questionable ACLs in an [ObservedSecurity]. Pure.
 final class SecurityChecks {
-    private static final Duration CERTIFICATE_SOON = Duration.ofDays(30);
-    /// Clients have to learn of another authority.
-    private static final Duration AUTHORITY_SOON = Duration.ofDays(180);
+    private static final Duration CERTIFICATE_WARNING_PERIOD = Duration.ofDays(30);
+    /// Longer than for other certificates, because every client needs the new CA certificate.
+    private static final Duration CA_WARNING_PERIOD = Duration.ofDays(180);
     private static final String FINISH = "chronik security finish";
     private static final String INIT = "chronik security init";
     private static final Pattern LISTENER = Pattern.compile("([^:,]+)://(\\[[^]]*]|[^:,]*):([0-9]+)");
@@ -40,23 +40,23 @@ final class SecurityChecks {
         this.now = now;
     }
 
-    /// The worst first.
+    /// The findings, most severe first.
     static List<SecurityFinding> of(ObservedSecurity observed, Instant now) {
         SecurityChecks all = new SecurityChecks(observed, now);
-        all.aboutTheMode();
-        observed.nodes().forEach(all::aboutListeners);
-        observed.nodes().forEach(all::aboutCertificate);
-        all.aboutAuthorities();
-        all.aboutEverybody();
+        all.checkMode();
+        observed.nodes().forEach(all::checkListeners);
+        observed.nodes().forEach(all::checkCertificate);
+        all.checkCertificateAuthorities();
+        all.checkBroadAccess();
         observed.rules().policy().acls().stream()
                 .sorted(Comparator.comparing(AclPolicy::text))
-                .forEach(all::aboutRule);
-        all.aboutUsers();
+                .forEach(all::checkAcl);
+        all.checkUsers();
         all.findings.sort(Comparator.comparing(SecurityFinding::level));
         return List.copyOf(all.findings);
     }
 
-    private void aboutTheMode() {
+    private void checkMode() {
         String mode = observed.rules().mode();
         if (!observed.rules().enabled())
             findings.add(SecurityFinding.open(
@@ -66,9 +66,9 @@ final class SecurityChecks {
                     SecurityFinding.open("plaintext clients have full access: chronik.security is optional", FINISH));
     }
 
-    private void aboutListeners(ObservedSecurity.NodeView node) {
+    private void checkListeners(ObservedSecurity.NodeView node) {
         if (observed.rules().mode().equals(SecurityMode.REQUIRED)) return;
-        String mend = observed.rules().mode().equals(SecurityMode.OFF) ? INIT : FINISH;
+        String fix = observed.rules().mode().equals(SecurityMode.OFF) ? INIT : FINISH;
         Matcher listener = LISTENER.matcher(node.settings().getOrDefault("listeners", ""));
         while (listener.find()) {
             String protocol = protocol(node, listener.group(1));
@@ -77,17 +77,17 @@ final class SecurityChecks {
                     + listener.group(3) + " (" + listener.group(1) + ")";
             findings.add(
                     isLoopback(listener.group(2))
-                            ? SecurityFinding.note(what + ", from localhost only", mend)
-                            : SecurityFinding.open(what, mend));
+                            ? SecurityFinding.note(what + ", from localhost only", fix)
+                            : SecurityFinding.open(what, fix));
         }
         String http = node.settings().getOrDefault("chronik.http.listener", "off");
         boolean isOpen =
                 !http.equals("off") && !http.startsWith("https://") && !isLoopback(http.replaceFirst(":[0-9]+$", ""));
         if (isOpen)
-            findings.add(SecurityFinding.open("node " + node.id() + " serves metrics without TLS at " + http, mend));
+            findings.add(SecurityFinding.open("node " + node.id() + " serves metrics without TLS at " + http, fix));
     }
 
-    /// A listener is named after its protocol, or the map says it.
+    /// A listener's protocol comes from `listener.security.protocol.map`, or else from its name.
     private static String protocol(ObservedSecurity.NodeView node, String listener) {
         for (String pair : node.settings()
                 .getOrDefault("listener.security.protocol.map", "")
@@ -102,10 +102,10 @@ final class SecurityChecks {
         return host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]") || host.equals("::1");
     }
 
-    private void aboutCertificate(ObservedSecurity.NodeView node) {
+    private void checkCertificate(ObservedSecurity.NodeView node) {
         if (node.shown().isEmpty() && !observed.rules().mode().equals(SecurityMode.OFF))
             findings.add(SecurityFinding.open("node " + node.id() + " does not use TLS: it has no certificate", INIT));
-        if (node.shown().isEmpty() || !endsWithin(node.shown().get(), CERTIFICATE_SOON)) return;
+        if (node.shown().isEmpty() || !expiresWithin(node.shown().get(), CERTIFICATE_WARNING_PERIOD)) return;
         boolean isOurs = node.settings().containsKey("chronik.tls.certificate");
         findings.add(SecurityFinding.ending(
                 "the certificate of node " + node.id() + " expires on "
@@ -115,10 +115,10 @@ final class SecurityChecks {
                         : "replace the certificate in the file that ssl.keystore.location names"));
     }
 
-    private void aboutAuthorities() {
+    private void checkCertificateAuthorities() {
         List<X509Certificate> authorities = observed.authorities();
         if (authorities.isEmpty()) return;
-        if (endsWithin(authorities.getFirst(), AUTHORITY_SOON))
+        if (expiresWithin(authorities.getFirst(), CA_WARNING_PERIOD))
             findings.add(SecurityFinding.ending(
                     "the CA certificate expires on " + day(authorities.getFirst()),
                     "chronik security renew --authority"));
@@ -131,7 +131,7 @@ final class SecurityChecks {
                     "chronik security renew --retire"));
     }
 
-    private boolean endsWithin(X509Certificate certificate, Duration time) {
+    private boolean expiresWithin(X509Certificate certificate, Duration time) {
         return certificate.getNotAfter().toInstant().isBefore(now.plus(time));
     }
 
@@ -139,7 +139,7 @@ final class SecurityChecks {
         return LocalDate.ofInstant(certificate.getNotAfter().toInstant(), ZoneOffset.UTC);
     }
 
-    private void aboutEverybody() {
+    private void checkBroadAccess() {
         AclPolicy rules = observed.rules().policy();
         if (rules.allowIfNoAcl())
             findings.add(SecurityFinding.open(
@@ -163,63 +163,62 @@ final class SecurityChecks {
         return "kafka-configs.sh --alter --entity-type brokers --entity-default --add-config '" + value + "'";
     }
 
-    private void aboutRule(AclBinding rule) {
-        String principal = rule.entry().principal();
+    private void checkAcl(AclBinding acl) {
+        String principal = acl.entry().principal();
         boolean isForAll = principal.equals("User:*") || principal.equals("User:ANONYMOUS");
-        boolean allows = rule.entry().permissionType() == AclPermissionType.ALLOW;
-        String host = rule.entry().host();
+        boolean allows = acl.entry().permissionType() == AclPermissionType.ALLOW;
+        String host = acl.entry().host();
         Optional<String> unmatched = AclHost.whyNeverMatches(host);
         if (unmatched.isPresent()) {
-            String what = "an ACL matches no client: " + AclPolicy.text(rule) + " (" + unmatched.get() + ")";
+            String what = "an ACL matches no client: " + AclPolicy.text(acl) + " (" + unmatched.get() + ")";
             // A DENY without effect leaves open what it was meant to close.
-            findings.add(
-                    allows ? SecurityFinding.note(what, removal(rule)) : SecurityFinding.open(what, removal(rule)));
+            findings.add(allows ? SecurityFinding.note(what, removal(acl)) : SecurityFinding.open(what, removal(acl)));
         } else if (isForAll && allows)
             findings.add(SecurityFinding.open(
                     "an ACL allows every client that can connect" + (host.equals(AclHost.ANY) ? "" : " from " + host)
-                            + ": " + AclPolicy.text(rule),
-                    removal(rule)));
-        else if (matchesNothing(rule))
-            findings.add(SecurityFinding.note(
-                    "an ACL matches no existing resource: " + AclPolicy.text(rule), removal(rule)));
+                            + ": " + AclPolicy.text(acl),
+                    removal(acl)));
+        else if (matchesNothing(acl))
+            findings.add(
+                    SecurityFinding.note("an ACL matches no existing resource: " + AclPolicy.text(acl), removal(acl)));
     }
 
-    private boolean matchesNothing(AclBinding rule) {
-        ResourceType type = rule.pattern().resourceType();
+    private boolean matchesNothing(AclBinding acl) {
+        ResourceType type = acl.pattern().resourceType();
         Optional<Set<String>> known = type == ResourceType.TOPIC
                 ? Optional.of(observed.topics())
                 : type == ResourceType.GROUP ? observed.groups() : Optional.empty();
         if (known.isEmpty()) return false;
         Set<String> names = known.get();
-        String name = rule.pattern().name();
-        return rule.pattern().patternType() == PatternType.PREFIXED
+        String name = acl.pattern().name();
+        return acl.pattern().patternType() == PatternType.PREFIXED
                 ? names.stream().noneMatch(each -> each.startsWith(name))
                 : !name.equals("*") && !names.contains(name);
     }
 
-    /// As a shell takes it.
-    private static String removal(AclBinding rule) {
+    /// The command that removes the ACL, quoted for a shell.
+    private static String removal(AclBinding acl) {
         String kind =
-                rule.pattern().resourceType().name().toLowerCase(Locale.ROOT).replace('_', '-');
+                acl.pattern().resourceType().name().toLowerCase(Locale.ROOT).replace('_', '-');
         List<String> words = new ArrayList<>(List.of(
                 "chronik security acl remove",
-                word(rule.entry().principal()),
-                rule.entry().operation().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                rule.pattern().resourceType() == ResourceType.CLUSTER
+                shellQuoted(acl.entry().principal()),
+                acl.entry().operation().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                acl.pattern().resourceType() == ResourceType.CLUSTER
                         ? kind
-                        : word(kind + ":" + rule.pattern().name())));
-        if (rule.pattern().patternType() == PatternType.PREFIXED) words.add("--pattern prefixed");
-        if (rule.entry().permissionType() == AclPermissionType.DENY) words.add("--deny");
-        if (!rule.entry().host().equals("*"))
-            words.add("--host " + word(rule.entry().host()));
+                        : shellQuoted(kind + ":" + acl.pattern().name())));
+        if (acl.pattern().patternType() == PatternType.PREFIXED) words.add("--pattern prefixed");
+        if (acl.entry().permissionType() == AclPermissionType.DENY) words.add("--deny");
+        if (!acl.entry().host().equals("*"))
+            words.add("--host " + shellQuoted(acl.entry().host()));
         return String.join(" ", words);
     }
 
-    private static String word(String text) {
+    private static String shellQuoted(String text) {
         return text.matches("[\\w.:@=,/-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    private void aboutUsers() {
+    private void checkUsers() {
         AclPolicy rules = observed.rules().policy();
         for (String user : observed.users().stream().sorted().toList()) {
             String principal = "User:" + user;
@@ -230,8 +229,8 @@ final class SecurityChecks {
                 findings.add(new SecurityFinding(
                         SecurityFinding.Level.note,
                         "user " + user + " has no ACLs",
-                        Optional.of("chronik security acl add " + word(user)
-                                + " read topic:NAME, or security user delete " + word(user))));
+                        Optional.of("chronik security acl add " + shellQuoted(user)
+                                + " read topic:NAME, or security user delete " + shellQuoted(user))));
         }
     }
 }

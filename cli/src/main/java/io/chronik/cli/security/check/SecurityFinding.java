@@ -2,11 +2,11 @@ package io.chronik.cli.security.check;
 
 import java.util.Optional;
 
-/// Something that somebody should know.
+/// One finding of `chronik security check`. The component and level names are part of the JSON output.
 ///
-/// @param mend the command that changes it; empty where that is not for a command
+/// @param mend the command or action that fixes it; empty if the finding is only informational
 record SecurityFinding(Level level, String what, Optional<String> mend) {
-    /// `open`: somebody may get at something. `ending`: something stops soon. `note`: worth a look.
+    /// `open`: something is unsecured. `ending`: a certificate expires soon. `note`: worth a review.
     enum Level {
         open,
         ending,

@@ -1,4 +1,5 @@
-/// `chronik security check`: what is open in a cluster. [Observed] asks the nodes, [Findings] judges.
+/// `chronik security check`. [ObservedSecurity] collects the facts from the nodes, and [SecurityChecks] turns them
+/// into findings.
 @NullMarked
 package io.chronik.cli.security.check;
 

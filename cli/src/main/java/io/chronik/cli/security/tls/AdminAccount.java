@@ -21,26 +21,27 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
 
-/// Who may do everything, by a certificate or a password, and the settings that clients need for it.
+/// Sets up the administrator: a super user with a client certificate, a SCRAM password, and client properties
+/// files.
 final class AdminAccount {
     private static final String SUPER_USERS = "super.users";
     private static final int TIMEOUT_MS = 20_000;
 
     private final String name;
-    private final SecurityDirectory keeping;
+    private final SecurityDirectory files;
     private final StepLog steps;
 
-    AdminAccount(String name, SecurityDirectory keeping, StepLog steps) {
+    AdminAccount(String name, SecurityDirectory files, StepLog steps) {
         this.name = name;
-        this.keeping = keeping;
+        this.files = files;
         this.steps = steps;
     }
 
-    /// Keeps a good certificate unless it is to be `renewed`.
+    /// Issues a client certificate. A valid existing one is kept unless `renewed` is set.
     void certify(CertificateAuthority authority, Instant now, Duration life, boolean renewed) {
-        Optional<X509Certificate> before = keeping.read(SecurityDirectory.ADMIN)
+        Optional<X509Certificate> before = files.read(SecurityDirectory.ADMIN)
                 .map(text -> Pems.certificates(
-                        text, keeping.file(SecurityDirectory.ADMIN).toString()))
+                        text, files.file(SecurityDirectory.ADMIN).toString()))
                 .filter(chain -> !chain.isEmpty())
                 .map(List::getFirst);
         boolean isGood = !renewed
@@ -53,33 +54,34 @@ final class AdminAccount {
             return;
         }
         CertificateAuthority.Identity identity = authority.client(name, now, life);
-        keeping.write(SecurityDirectory.ADMIN, identity.pem());
+        files.write(SecurityDirectory.ADMIN, identity.pem());
         steps.report("administrator", "new certificate, valid until " + ClusterTlsSetup.day(identity.certificate()));
     }
 
-    /// The password is on the disk before the cluster knows it.
+    /// Creates the SCRAM user. The password is saved to disk before it is set in the cluster, so that it cannot be
+    /// lost.
     void makeUser(Admin admin) {
         List<ScramMechanism> known = UserAdmin.mechanisms(admin, name);
-        Optional<String> kept = keeping.read(SecurityDirectory.PASSWORD);
+        Optional<String> kept = files.read(SecurityDirectory.PASSWORD);
         if (!known.isEmpty()) {
             if (kept.isEmpty())
-                throw new Failure("user " + name + " already exists, but its password is not in " + keeping
+                throw new Failure("user " + name + " already exists, but its password is not in " + files
                         + "; choose another administrator with --admin, or delete that user");
             steps.report(
                     "administrator",
-                    "user " + name + " exists; its password is in " + keeping.file(SecurityDirectory.PASSWORD));
+                    "user " + name + " exists; its password is in " + files.file(SecurityDirectory.PASSWORD));
             if (known.containsAll(List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512))) return;
         }
         String password = kept.map(String::strip).orElseGet(PasswordGenerator::password);
-        if (kept.isEmpty()) keeping.write(SecurityDirectory.PASSWORD, password + "\n");
+        if (kept.isEmpty()) files.write(SecurityDirectory.PASSWORD, password + "\n");
         AdminResults.await(UserAdmin.set(admin, name, ScramMechanism.SCRAM_SHA_256, password));
         AdminResults.await(UserAdmin.set(admin, name, ScramMechanism.SCRAM_SHA_512, password));
         steps.report(
                 "administrator",
-                "password of user " + name + " set; it is in " + keeping.file(SecurityDirectory.PASSWORD));
+                "password of user " + name + " set; it is in " + files.file(SecurityDirectory.PASSWORD));
     }
 
-    /// Whoever may do everything already, by the settings of any node, stays so.
+    /// Adds the administrator to `super.users`, and keeps the super users that any node already has.
     void makeSuperUser(Admin admin, List<Map<String, String>> settingsOfNodes) {
         Set<String> all = new LinkedHashSet<>();
         for (Map<String, String> settings : settingsOfNodes)
@@ -97,33 +99,33 @@ final class AdminAccount {
         steps.report("administrator", "is now a super user (" + SUPER_USERS + ")");
     }
 
-    /// As nodes read it from a certificate.
+    /// The certificate's distinguished name, which nodes use as the principal name.
     private String certificateName() {
-        return Pems.certificates(keeping.read(SecurityDirectory.ADMIN).orElse(""), SecurityDirectory.ADMIN)
+        return Pems.certificates(files.read(SecurityDirectory.ADMIN).orElse(""), SecurityDirectory.ADMIN)
                 .getFirst()
                 .getSubjectX500Principal()
                 .getName();
     }
 
-    /// Logs in as the administrator, and writes the settings for it when that works.
+    /// Checks that the administrator can authenticate, and then writes the client properties files.
     ClientSettings open(String bootstrap) {
         ClientSettings settings = ClientSettings.byCertificate(
-                bootstrap, keeping.file(SecurityDirectory.TRUSTED), keeping.file(SecurityDirectory.ADMIN));
+                bootstrap, files.file(SecurityDirectory.TRUSTED), files.file(SecurityDirectory.ADMIN));
         try (Admin own = Admin.create(properties(settings))) {
             var _ = UserAdmin.all(own);
         }
-        keeping.write("admin.conf", settings.librdkafka());
-        keeping.write("admin.py", settings.python());
+        files.write("admin.conf", settings.librdkafka());
+        files.write("admin.py", settings.python());
         ClientSettings others =
-                ClientSettings.byPassword(bootstrap, keeping.file(SecurityDirectory.TRUSTED), "USER", "PASSWORD");
-        keeping.write("user.properties", others.java());
-        keeping.write("user.conf", others.librdkafka());
-        keeping.write("user.py", others.python());
-        keeping.write(AdministratorCommand.PROPERTIES, settings.java());
+                ClientSettings.byPassword(bootstrap, files.file(SecurityDirectory.TRUSTED), "USER", "PASSWORD");
+        files.write("user.properties", others.java());
+        files.write("user.conf", others.librdkafka());
+        files.write("user.py", others.python());
+        files.write(AdministratorCommand.PROPERTIES, settings.java());
         steps.report(
                 "administrator",
                 "authenticated successfully; the client properties are in "
-                        + keeping.file(AdministratorCommand.PROPERTIES));
+                        + files.file(AdministratorCommand.PROPERTIES));
         return settings;
     }
 

@@ -22,7 +22,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `chronik security admit`: what a node needs to get in where nobody comes without TLS. Talks to nobody.
+/// `chronik security admit`: issues the key and certificate that a new node needs to join a cluster that requires
+/// TLS. Works offline.
 @Command(
         name = "admit",
         description = {
@@ -74,9 +75,9 @@ public final class AdmitCommand implements Callable<Integer> {
     public Integer call() {
         CertificateHosts.check(hosts, spec.commandLine());
         if (node < 0) throw new ParameterException(spec.commandLine(), "the node ID must be 0 or greater");
-        SecurityDirectory keeping = directory.open();
-        CertificateAuthority authority = keeping.authority()
-                .orElseThrow(() -> new Failure("no CA found in " + keeping
+        SecurityDirectory caFiles = directory.open();
+        CertificateAuthority authority = caFiles.authority()
+                .orElseThrow(() -> new Failure("no CA found in " + caFiles
                         + "; pass the directory that `chronik security init` created with --directory"));
         output.show(admit(authority, Instant.now()), out -> {
             out.println("node " + node + " can now join cluster " + authority.clusterId());
@@ -86,7 +87,7 @@ public final class AdmitCommand implements Callable<Integer> {
         return 0;
     }
 
-    /// The certificate last: without it the node does not look at the others.
+    /// Writes the certificate last, because the node ignores the other files without it.
     private Result admit(CertificateAuthority authority, Instant now) {
         if (Files.exists(dataDir.resolve(NodeProperties.FILE_NAME)))
             throw new Failure(

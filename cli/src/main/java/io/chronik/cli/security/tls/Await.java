@@ -5,20 +5,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Waits for what a node does by itself soon after it was told.
+/// Polls for a change that a node applies asynchronously.
 final class Await {
     private static final long POLL_MS = 100;
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
     private Await() {}
 
-    /// What `look` finds, as soon as it is not null; a failure with `complaint` when it never comes.
-    static <T> T soon(String complaint, Supplier<@Nullable T> look) {
-        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    /// Returns the first non-null result of `poll`. Throws a `Failure` with `timeoutMessage` if none arrives in
+    /// time.
+    static <T> T soon(String timeoutMessage, Supplier<@Nullable T> poll) {
+        long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (true) {
-            T found = look.get();
+            T found = poll.get();
             if (found != null) return found;
-            if (System.nanoTime() > endNs) throw new Failure(complaint);
+            if (System.nanoTime() > endNs) throw new Failure(timeoutMessage);
             try {
                 TimeUnit.MILLISECONDS.sleep(POLL_MS);
             } catch (InterruptedException e) {

@@ -17,18 +17,18 @@ import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.GeneralName;
 
-/// Signs the certificates of one cluster.
+/// The certificate authority (CA) of one cluster.
 ///
-/// @param certificate its own, which clients and nodes trust
-/// @param above the same name and key, signed by the authorities before this one: who trusts only those finds the way,
-///     so that clients can learn of a new authority whenever they like
-/// @param former the authorities before this one, which are still trusted
+/// @param certificate the CA's self-signed certificate, which clients and nodes trust
+/// @param crossSigned certificates that chain this CA to the previous ones, so that clients that trust only an
+///     earlier CA keep working and can be updated at any time
+/// @param former the previous CAs, which are still trusted
 record CertificateAuthority(
-        PrivateKey key, X509Certificate certificate, List<X509Certificate> above, List<X509Certificate> former) {
+        PrivateKey key, X509Certificate certificate, List<X509Certificate> crossSigned, List<X509Certificate> former) {
     private static final Duration LIFE = Duration.ofDays(3_650);
     private static final int FINGERPRINT_IN_NAME = 8;
 
-    /// A certificate with its key, and those above it.
+    /// A private key and its certificate chain.
     record Identity(PrivateKey key, List<X509Certificate> chain) {
         String pem() {
             return Pems.text(key, chain);
@@ -40,13 +40,13 @@ record CertificateAuthority(
     }
 
     CertificateAuthority {
-        above = List.copyOf(above);
+        crossSigned = List.copyOf(crossSigned);
         former = List.copyOf(former);
     }
 
     static CertificateAuthority make(String clusterId, Instant now) {
         KeyPair keys = CertificateSigner.newKeys();
-        // Two authorities of a cluster need two names: some libraries look for one by its name alone.
+        // Each CA of a cluster needs a distinct name, because some TLS libraries look up a CA by name alone.
         String number = fingerprint(keys.getPublic()).substring(0, FINGERPRINT_IN_NAME);
         X500Name name = CertificateSigner.name("Chronik authority " + number, clusterId);
         CertificateSigner.Issuer itself = new CertificateSigner.Issuer(name, keys.getPublic(), keys.getPrivate());
@@ -54,30 +54,30 @@ record CertificateAuthority(
         return new CertificateAuthority(keys.getPrivate(), certificate, List.of(), List.of());
     }
 
-    /// The next one; whoever trusts this one trusts that.
+    /// Creates the next CA and cross-signs it, so that clients that trust this CA trust the new one too.
     CertificateAuthority successor(Instant now) {
         CertificateAuthority next = make(clusterId(), now);
         CertificateSigner.Issuer successor = CertificateSigner.Issuer.of(next.certificate, next.key);
-        List<X509Certificate> way = new ArrayList<>();
-        way.add(CertificateSigner.authority(
+        List<X509Certificate> crossSignedChain = new ArrayList<>();
+        crossSignedChain.add(CertificateSigner.authority(
                 successor.name(),
                 successor.publicKey(),
                 issuer(),
                 now,
                 certificate.getNotAfter().toInstant()));
-        way.addAll(above);
+        crossSignedChain.addAll(crossSigned);
         List<X509Certificate> before = new ArrayList<>();
         before.add(certificate);
         before.addAll(former);
-        return new CertificateAuthority(next.key, next.certificate, way, before);
+        return new CertificateAuthority(next.key, next.certificate, crossSignedChain, before);
     }
 
-    /// Without those before it.
+    /// This CA without its predecessors.
     CertificateAuthority alone() {
         return new CertificateAuthority(key, certificate, List.of(), List.of());
     }
 
-    /// This one first.
+    /// The CA certificates to trust, this one first.
     List<X509Certificate> trusted() {
         List<X509Certificate> all = new ArrayList<>();
         all.add(certificate);
@@ -89,7 +89,7 @@ record CertificateAuthority(
         return CertificateSigner.clusterId(certificate);
     }
 
-    /// The chain that the node shows.
+    /// Signs a node's request, and returns the chain that the node presents.
     List<X509Certificate> sign(
             NodeCertificateRequest request, int node, Collection<String> hosts, Instant now, Duration life) {
         List<GeneralName> names = new ArrayList<>();
@@ -100,7 +100,7 @@ record CertificateAuthority(
         return chain(CertificateSigner.node(subject, request.key(), names, issuer(), now, end(now, life)));
     }
 
-    /// A client's key and certificate, for whoever it names.
+    /// Creates a key and a client certificate for the user `name`.
     Identity client(String name, Instant now, Duration life) {
         KeyPair keys = CertificateSigner.newKeys();
         X500Name subject = CertificateSigner.name(name, clusterId());
@@ -109,7 +109,7 @@ record CertificateAuthority(
                 chain(CertificateSigner.client(subject, keys.getPublic(), issuer(), now, end(now, life))));
     }
 
-    /// Whether this authority, and none before it, has signed `signed`.
+    /// Whether this CA, rather than a previous one, signed the certificate.
     boolean hasSigned(X509Certificate signed) {
         try {
             signed.verify(certificate.getPublicKey());
@@ -122,7 +122,7 @@ record CertificateAuthority(
     private List<X509Certificate> chain(X509Certificate signed) {
         List<X509Certificate> chain = new ArrayList<>();
         chain.add(signed);
-        chain.addAll(above);
+        chain.addAll(crossSigned);
         return chain;
     }
 
@@ -130,13 +130,13 @@ record CertificateAuthority(
         return CertificateSigner.Issuer.of(certificate, key);
     }
 
-    /// Nothing that it signs counts for longer than itself.
+    /// A certificate never outlives the CA that signs it.
     private Instant end(Instant now, Duration life) {
         Instant own = certificate.getNotAfter().toInstant();
         return now.plus(life).isBefore(own) ? now.plus(life) : own;
     }
 
-    /// SHA-256 of a public key as certificates have it: nodes write theirs into their log.
+    /// The SHA-256 of the encoded public key. Nodes log the fingerprint of theirs.
     static String fingerprint(PublicKey key) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
@@ -145,11 +145,11 @@ record CertificateAuthority(
         }
     }
 
-    /// All of it, in one file: it is replaced as a whole or not at all.
+    /// The key and all certificates as one text, so that their file can be replaced atomically.
     String pem() {
         List<X509Certificate> all = new ArrayList<>();
         all.add(certificate);
-        all.addAll(above);
+        all.addAll(crossSigned);
         all.addAll(former);
         return Pems.text(key, all);
     }
@@ -157,16 +157,16 @@ record CertificateAuthority(
     static CertificateAuthority read(String text, String what) {
         List<X509Certificate> all = Pems.certificates(text, what);
         if (all.isEmpty()) throw new Failure(what + " has no certificate");
-        // An authority's own certificate names itself as its issuer.
+        // A CA's own certificate is self-signed, and a cross-signed one is not.
         List<X509Certificate> others = all.subList(1, all.size());
         return new CertificateAuthority(
                 Pems.key(text, what),
                 all.getFirst(),
-                others.stream().filter(each -> !isOwn(each)).toList(),
-                others.stream().filter(CertificateAuthority::isOwn).toList());
+                others.stream().filter(each -> !isSelfSigned(each)).toList(),
+                others.stream().filter(CertificateAuthority::isSelfSigned).toList());
     }
 
-    private static boolean isOwn(X509Certificate certificate) {
+    private static boolean isSelfSigned(X509Certificate certificate) {
         return certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal());
     }
 

@@ -14,25 +14,25 @@ import org.bouncycastle.util.IPAddress;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/// The names and addresses of machines, as certificates have them.
+/// Host names and IP addresses as subject alternative names of a certificate.
 final class CertificateHosts {
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
     private static final Pattern NAME = Pattern.compile("(\\*\\.)?[A-Za-z0-9_]([A-Za-z0-9_.-]{0,252})");
-    /// Who works on the machine itself calls it so.
-    private static final List<String> OWN = List.of("localhost", "127.0.0.1", "::1");
+    /// Always included, for clients on the node's own machine.
+    private static final List<String> LOCALHOST = List.of("localhost", "127.0.0.1", "::1");
 
     private CertificateHosts() {}
 
-    /// Each once, in one spelling. What is neither a name nor an address is left out: nobody can connect to it.
+    /// The given hosts and localhost, normalized and without duplicates. Invalid names are dropped.
     @SafeVarargs
     static Set<String> all(Collection<String>... hosts) {
-        Set<String> all =
-                new TreeSet<>(OWN.stream().map(CertificateHosts::plain).toList());
+        Set<String> all = new TreeSet<>(
+                LOCALHOST.stream().map(CertificateHosts::normalized).toList());
         for (Collection<String> some : hosts)
             some.stream()
                     .filter(CertificateHosts::isHost)
-                    .map(CertificateHosts::plain)
+                    .map(CertificateHosts::normalized)
                     .forEach(all::add);
         return all;
     }
@@ -41,7 +41,7 @@ final class CertificateHosts {
         return IPAddress.isValid(text) || NAME.matcher(text).matches();
     }
 
-    /// Refuses a `--name` that nobody could connect to.
+    /// Rejects a `--name` that is not a valid host name or IP address.
     static void check(Collection<String> hosts, CommandLine command) {
         for (String host : hosts)
             if (!isHost(host))
@@ -52,7 +52,7 @@ final class CertificateHosts {
         return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
     }
 
-    /// Those that `certificate` is for.
+    /// The hosts that `certificate` is valid for.
     static Set<String> of(X509Certificate certificate) {
         Set<String> hosts = new TreeSet<>();
         try {
@@ -60,9 +60,9 @@ final class CertificateHosts {
             if (names == null) return hosts;
             for (List<?> name : names)
                 if (name.getFirst().equals(DNS_NAME) || name.getFirst().equals(IP_ADDRESS))
-                    hosts.add(plain(String.valueOf(name.get(1))));
+                    hosts.add(normalized(String.valueOf(name.get(1))));
         } catch (CertificateParsingException e) {
-            // Then it is for none.
+            // Treat an unreadable extension as having no hosts.
         }
         return hosts;
     }
@@ -75,8 +75,8 @@ final class CertificateHosts {
         }
     }
 
-    /// An address has many spellings, IPv6 above all. Nobody is asked: it is one already.
-    private static String plain(String host) {
+    /// Normalizes a host. An IP address, especially IPv6, has many spellings. Does no DNS lookup.
+    private static String normalized(String host) {
         if (!IPAddress.isValid(host)) return host.toLowerCase(java.util.Locale.ROOT);
         return InetAddress.ofLiteral(host).getHostAddress();
     }

@@ -32,14 +32,14 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// Makes certificates (RFC 5280) with keys on the curve P-256, which every TLS library has. Nothing is kept here.
+/// Creates X.509 certificates (RFC 5280) with P-256 keys, which every TLS library supports. Stateless.
 final class CertificateSigner {
-    /// Clocks differ.
-    private static final Duration EARLIER = Duration.ofHours(1);
+    /// Certificates are backdated by this much, to allow for clock skew.
+    private static final Duration BACKDATING = Duration.ofHours(1);
     private static final int SERIAL_BITS = 127;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /// Whose key signs, and by which name.
+    /// The name and keys of the signing CA.
     record Issuer(X500Name name, PublicKey publicKey, PrivateKey key) {
         static Issuer of(X509Certificate certificate, PrivateKey key) {
             return new Issuer(
@@ -61,8 +61,8 @@ final class CertificateSigner {
         }
     }
 
-    /// The cluster's id is the organisation, so that a name of one cluster is none of another. Written, the last part
-    /// comes first: `CN=admin,O=...`.
+    /// Uses the cluster ID as the organization, so that names from different clusters never match. In text form the
+    /// last part comes first: `CN=admin,O=...`.
     static X500Name name(String commonName, String clusterId) {
         return new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(BCStyle.O, clusterId)
@@ -70,7 +70,7 @@ final class CertificateSigner {
                 .build();
     }
 
-    /// The cluster that `certificate` was made for.
+    /// The ID of the cluster that `certificate` was issued for.
     static String clusterId(X509Certificate certificate) {
         return part(certificate, BCStyle.O);
     }
@@ -87,7 +87,7 @@ final class CertificateSigner {
                 : ASN1String.class.cast(parts[0].getFirst().getValue()).getString();
     }
 
-    /// One that may sign others.
+    /// A CA certificate.
     static X509Certificate authority(X500Name subject, PublicKey key, Issuer issuer, Instant now, Instant end) {
         return signed(
                 subject,
@@ -99,7 +99,7 @@ final class CertificateSigner {
                         .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)));
     }
 
-    /// For a node, which others connect to, and which connects to others.
+    /// A node's certificate, which is valid for both server and client authentication.
     static X509Certificate node(
             X500Name subject, PublicKey key, List<GeneralName> names, Issuer issuer, Instant now, Instant end) {
         return signed(
@@ -148,7 +148,7 @@ final class CertificateSigner {
             var builder = new JcaX509v3CertificateBuilder(
                     issuer.name,
                     new BigInteger(SERIAL_BITS, RANDOM).add(BigInteger.ONE),
-                    Date.from(now.minus(EARLIER)),
+                    Date.from(now.minus(BACKDATING)),
                     Date.from(end),
                     subject,
                     key);

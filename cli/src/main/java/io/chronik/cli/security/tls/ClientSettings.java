@@ -5,13 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What clients need to come in, ready for each kind of client. Pure.
+/// Ready-made connection properties for each kind of client. Pure.
 ///
-/// @param java for Kafka's clients and tools, and for `chronik --command-config`
-/// @param librdkafka for kcat's `-F`, and for whatever is built on librdkafka
-/// @param python the same for confluent-kafka, as a dictionary
+/// @param java for Kafka's Java clients and tools, and for `chronik --command-config`
+/// @param librdkafka for kcat's `-F` and other clients built on librdkafka
+/// @param python the same as a dictionary for confluent-kafka
 record ClientSettings(String java, String librdkafka, String python) {
-    /// By the certificate and key in one file.
+    /// For mutual TLS. `identity` holds both the key and the certificate.
     static ClientSettings byCertificate(String bootstrap, Path authority, Path identity) {
         Map<String, String> java = java(bootstrap, "SSL", authority);
         java.put("ssl.keystore.type", "PEM");
@@ -22,7 +22,7 @@ record ClientSettings(String java, String librdkafka, String python) {
         return of(java, others);
     }
 
-    /// By name and password.
+    /// For SCRAM over TLS.
     static ClientSettings byPassword(String bootstrap, Path authority, String user, String password) {
         Map<String, String> java = java(bootstrap, "SASL_SSL", authority);
         java.put("sasl.mechanism", "SCRAM-SHA-512");

@@ -25,31 +25,31 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.jspecify.annotations.Nullable;
 
-/// Gives the nodes of a cluster what the authority in the administrator's directory says. Each step looks first at what
-/// is there, so all can be repeated.
+/// Distributes the CA and certificates to a cluster's nodes, and switches TLS on. Each step first checks the
+/// current state, so all steps are idempotent.
 final class ClusterTlsSetup implements AutoCloseable {
     private static final String AUTHORITIES = "chronik.tls.authorities";
     private static final String CERTIFICATE = "chronik.tls.certificate";
     private static final String REQUEST = "chronik.tls.request";
     private static final int FINGERPRINT_SHOWN = 16;
 
-    /// A certificate that ends sooner is made anew.
+    /// A certificate that expires within this period is replaced.
     static final Duration SOON = Duration.ofDays(30);
 
     private final Admin admin;
     private final NodeAdminClients nodes;
     private final ClusterNodes members;
-    private final SecurityDirectory keeping;
+    private final SecurityDirectory files;
     private final StepLog steps;
     private final Instant now;
-    /// What each node has to show.
-    private final Map<Integer, X509Certificate> given = new HashMap<>();
+    /// The certificate that each node is expected to present.
+    private final Map<Integer, X509Certificate> expected = new HashMap<>();
 
-    ClusterTlsSetup(Admin admin, ConnectionOptions connection, SecurityDirectory keeping, StepLog steps, Instant now) {
+    ClusterTlsSetup(Admin admin, ConnectionOptions connection, SecurityDirectory files, StepLog steps, Instant now) {
         this.admin = admin;
         this.nodes = new NodeAdminClients(admin, connection);
         this.members = ClusterNodes.of(admin);
-        this.keeping = keeping;
+        this.files = files;
         this.steps = steps;
         this.now = now;
         if (!members.clusterId().matches("[\\w.~-]{1,64}"))
@@ -57,7 +57,7 @@ final class ClusterTlsSetup implements AutoCloseable {
                     + " cannot be used in a certificate; it must have 1 to 64 letters, digits and . _ ~ -");
     }
 
-    /// HOST:PORT of each node, as clients are told them.
+    /// The advertised addresses of the active nodes, as a value for `bootstrap.servers`.
     String bootstrap() {
         return members.active().stream().map(ConnectionOptions::address).collect(Collectors.joining(","));
     }
@@ -66,7 +66,7 @@ final class ClusterTlsSetup implements AutoCloseable {
         return SecurityMode.of(BrokerSettings.of(admin, members.preferredNode().id()));
     }
 
-    /// Those of each node that serves.
+    /// The settings of each active node.
     List<Map<String, String>> settings() {
         String mode = mode();
         return members.active().stream()
@@ -74,16 +74,16 @@ final class ClusterTlsSetup implements AutoCloseable {
                 .toList();
     }
 
-    /// The authority in the directory, which must be that of this cluster.
+    /// The CA in the directory, if any. Fails if it belongs to another cluster or has expired.
     Optional<CertificateAuthority> authority() {
-        Optional<CertificateAuthority> known = keeping.authority();
+        Optional<CertificateAuthority> known = files.authority();
         known.ifPresent(authority -> {
             if (!authority.clusterId().equals(members.clusterId()))
-                throw new Failure(keeping + " belongs to cluster " + authority.clusterId() + ", but this is cluster "
+                throw new Failure(files + " belongs to cluster " + authority.clusterId() + ", but this is cluster "
                         + members.clusterId() + "; pass another directory with --directory");
             if (authority.certificate().getNotAfter().toInstant().isBefore(now))
                 throw new Failure(
-                        "the CA in " + keeping + " has expired; delete " + keeping.file(SecurityDirectory.AUTHORITY)
+                        "the CA in " + files + " has expired; delete " + files.file(SecurityDirectory.AUTHORITY)
                                 + " and run `chronik security init` to create a new one");
         });
         return known;
@@ -92,19 +92,19 @@ final class ClusterTlsSetup implements AutoCloseable {
     CertificateAuthority authorityOrNew() {
         Optional<CertificateAuthority> known = authority();
         if (known.isPresent()) {
-            steps.report("authority", "using the existing CA: " + keeping.file(SecurityDirectory.AUTHORITY));
+            steps.report("authority", "using the existing CA: " + files.file(SecurityDirectory.AUTHORITY));
             return known.get();
         }
         CertificateAuthority made = CertificateAuthority.make(members.clusterId(), now);
-        keeping.save(made);
+        files.save(made);
         steps.report(
                 "authority",
-                "CA created: " + keeping.file(SecurityDirectory.AUTHORITY)
+                "CA created: " + files.file(SecurityDirectory.AUTHORITY)
                         + "; keep this file secret, because it can issue certificates for any user");
         return made;
     }
 
-    /// Adds the authorities to those that the nodes trust.
+    /// Adds this CA and its predecessors to the CAs that the nodes trust.
     void trust(CertificateAuthority authority) {
         List<X509Certificate> before = trusted();
         if (before.containsAll(authority.trusted())) {
@@ -117,7 +117,7 @@ final class ClusterTlsSetup implements AutoCloseable {
         steps.report("nodes", "now trust the CA");
     }
 
-    /// They trust this authority, and no other.
+    /// Makes the nodes trust only this CA.
     void trustOnly(CertificateAuthority authority) {
         List<X509Certificate> others = new ArrayList<>(trusted());
         others.removeAll(authority.trusted());
@@ -136,7 +136,7 @@ final class ClusterTlsSetup implements AutoCloseable {
         return text.isBlank() ? List.of() : Pems.certificates(text, name);
     }
 
-    /// Signs what each node asks for. Unless they are `renewed`, good certificates stay.
+    /// Signs each active node's certificate request. Valid certificates are kept unless `renewed` is set.
     void certify(CertificateAuthority authority, Collection<String> moreHosts, Duration life, boolean renewed) {
         String mode = mode();
         for (Node node : members.active()) {
@@ -149,13 +149,13 @@ final class ClusterTlsSetup implements AutoCloseable {
                     List.of(node.host()),
                     moreHosts,
                     before.isEmpty() ? List.of() : CertificateHosts.of(before.getFirst()));
-            boolean isGood = !renewed && !before.isEmpty() && isGood(before.getFirst(), authority, request, hosts);
-            List<X509Certificate> chain = isGood ? before : authority.sign(request, node.id(), hosts, now, life);
-            if (!isGood) BrokerSettings.set(own, node.id(), CERTIFICATE, Pems.text(chain));
-            given.put(node.id(), chain.getFirst());
+            boolean isValid = !renewed && !before.isEmpty() && isValid(before.getFirst(), authority, request, hosts);
+            List<X509Certificate> chain = isValid ? before : authority.sign(request, node.id(), hosts, now, life);
+            if (!isValid) BrokerSettings.set(own, node.id(), CERTIFICATE, Pems.text(chain));
+            expected.put(node.id(), chain.getFirst());
             steps.report(
                     "node " + node.id(),
-                    (isGood ? "has a certificate, valid until " : "new certificate, valid until ")
+                    (isValid ? "has a certificate, valid until " : "new certificate, valid until ")
                             + day(chain.getFirst()) + " for " + String.join(", ", hosts) + "; key fingerprint: "
                             + CertificateAuthority.fingerprint(request.key()).substring(0, FINGERPRINT_SHOWN));
         }
@@ -167,7 +167,7 @@ final class ClusterTlsSetup implements AutoCloseable {
         return members.nodes().stream().filter(Node::isFenced).toList();
     }
 
-    /// The node makes it when it sees that there is an authority.
+    /// A node publishes its request once it sees a trusted CA.
     private static String request(Admin admin, int node) {
         return Await.soon(
                 "node " + node + " did not publish a certificate signing request (" + REQUEST
@@ -175,7 +175,7 @@ final class ClusterTlsSetup implements AutoCloseable {
                 () -> BrokerSettings.of(admin, node).get(REQUEST));
     }
 
-    private boolean isGood(
+    private boolean isValid(
             X509Certificate certificate,
             CertificateAuthority authority,
             NodeCertificateRequest request,
@@ -194,12 +194,12 @@ final class ClusterTlsSetup implements AutoCloseable {
         BrokerSettings.setForAll(admin, SecurityMode.NAME, mode);
     }
 
-    /// Returns when every node shows its certificate to clients. A listener whose keys are in files shows those.
+    /// Waits until every node presents its certificate. A listener with its own keystore presents that one instead.
     void awaitServed(CertificateAuthority authority) {
         String mode = mode();
         for (Node node : members.active()) {
             String address = node.host() + ":" + node.port();
-            given.computeIfAbsent(
+            expected.computeIfAbsent(
                     node.id(),
                     id -> certificates(BrokerSettings.of(nodes.to(node, mode), id), CERTIFICATE).stream()
                             .findFirst()
@@ -208,14 +208,14 @@ final class ClusterTlsSetup implements AutoCloseable {
             X509Certificate shown = Await.soon(
                     "node " + node.id() + " does not serve its certificate at " + address + "; see the node's log",
                     () -> shown(node, authority));
-            boolean isOwn = shown.equals(given.get(node.id()));
+            boolean isOwn = shown.equals(expected.get(node.id()));
             steps.report(
                     "node " + node.id(),
                     "serves TLS at " + address + (isOwn ? "" : " with the certificate from its own keystore"));
         }
     }
 
-    /// Returns when no node answers without TLS any more: each hears of it by itself.
+    /// Waits until every node rejects plaintext. Each node applies the change on its own.
     void awaitClosed() {
         for (Node node : members.active()) {
             String address = node.host() + ":" + node.port();
@@ -230,7 +230,7 @@ final class ClusterTlsSetup implements AutoCloseable {
             List<X509Certificate> shown = TlsProbe.certificates(node.host(), node.port());
             if (shown.isEmpty()) return null;
             X509Certificate own = shown.getFirst();
-            boolean isFromBefore = !own.equals(given.get(node.id()))
+            boolean isFromBefore = !own.equals(expected.get(node.id()))
                     && CertificateSigner.clusterId(own).equals(authority.clusterId());
             return isFromBefore ? null : own;
         } catch (IOException e) {

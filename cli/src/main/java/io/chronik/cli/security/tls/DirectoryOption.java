@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/// Where the administrator's files are, and how long what is signed there counts.
+/// The options for the [SecurityDirectory] and for the validity of new certificates.
 final class DirectoryOption {
     @Option(
             names = {"-d", "--directory"},
@@ -30,7 +30,8 @@ final class DirectoryOption {
         return SecurityDirectory.in(directory);
     }
 
-    /// Once there is an administrator, the command comes as that one, unless somebody says otherwise.
+    /// Authenticates as this directory's administrator, if there is one, unless the user passed other client
+    /// properties.
     void logIn(ConnectionOptions connection) {
         connection.useByDefault(directory.resolve(AdministratorCommand.PROPERTIES));
     }

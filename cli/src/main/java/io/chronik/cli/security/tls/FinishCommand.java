@@ -43,28 +43,27 @@ public final class FinishCommand extends AdministratorCommand {
                             + " created with --directory");
         StepLog steps = new StepLog(output);
         String now;
-        try (ClusterTlsSetup securing =
-                new ClusterTlsSetup(admin, connection, directory.open(), steps, Instant.now())) {
-            now = finish(securing, steps);
+        try (ClusterTlsSetup setup = new ClusterTlsSetup(admin, connection, directory.open(), steps, Instant.now())) {
+            now = finish(setup, steps);
         }
         output.show(new Result(now, steps.done()), _ -> {});
         return 0;
     }
 
-    /// What `chronik.security` is then.
-    private String finish(ClusterTlsSetup securing, StepLog steps) {
+    /// Returns the resulting value of `chronik.security`.
+    private String finish(ClusterTlsSetup setup, StepLog steps) {
         CertificateAuthority authority =
-                securing.authority().orElseThrow(() -> new Failure("no CA found; run `chronik security init` first"));
-        String before = securing.mode();
+                setup.authority().orElseThrow(() -> new Failure("no CA found; run `chronik security init` first"));
+        String before = setup.mode();
         if (before.equals(SecurityMode.OFF))
             throw new Failure("chronik.security is off; run `chronik security init` first");
-        securing.awaitServed(authority);
+        setup.awaitServed(authority);
         if (dryRun) {
             steps.report("security", "ready to require TLS; currently " + before);
             return before;
         }
-        if (!before.equals(SecurityMode.REQUIRED)) securing.turnOn(SecurityMode.REQUIRED);
-        securing.awaitClosed();
+        if (!before.equals(SecurityMode.REQUIRED)) setup.turnOn(SecurityMode.REQUIRED);
+        setup.awaitClosed();
         steps.report("security", "required: plaintext connections are rejected, including http://");
         return SecurityMode.REQUIRED;
     }

@@ -64,26 +64,25 @@ public final class InitCommand extends AdministratorCommand {
     protected int run(Admin admin) {
         Instant now = Instant.now();
         StepLog steps = new StepLog(output);
-        SecurityDirectory keeping = directory.open();
-        try (ClusterTlsSetup securing = new ClusterTlsSetup(admin, connection, keeping, steps, now)) {
-            show(secure(admin, securing, keeping, steps, now), keeping);
+        SecurityDirectory files = directory.open();
+        try (ClusterTlsSetup setup = new ClusterTlsSetup(admin, connection, files, steps, now)) {
+            show(secure(admin, setup, files, steps, now), files);
         }
         return 0;
     }
 
-    private Result secure(
-            Admin admin, ClusterTlsSetup securing, SecurityDirectory keeping, StepLog steps, Instant now) {
-        CertificateAuthority authority = securing.authorityOrNew();
-        securing.trust(authority);
-        securing.certify(authority, hosts, directory.life(), false);
-        AdminAccount own = new AdminAccount(administrator, keeping, steps);
-        own.certify(authority, now, directory.life(), false);
-        own.makeSuperUser(admin, securing.settings());
-        own.makeUser(admin);
-        String mode = securing.mode();
+    private Result secure(Admin admin, ClusterTlsSetup setup, SecurityDirectory files, StepLog steps, Instant now) {
+        CertificateAuthority authority = setup.authorityOrNew();
+        setup.trust(authority);
+        setup.certify(authority, hosts, directory.life(), false);
+        AdminAccount account = new AdminAccount(administrator, files, steps);
+        account.certify(authority, now, directory.life(), false);
+        account.makeSuperUser(admin, setup.settings());
+        account.makeUser(admin);
+        String mode = setup.mode();
         if (mode.equals(SecurityMode.OFF)) {
             mode = SecurityMode.OPTIONAL;
-            securing.turnOn(mode);
+            setup.turnOn(mode);
         }
         steps.report(
                 "security",
@@ -91,28 +90,28 @@ public final class InitCommand extends AdministratorCommand {
                         + (mode.equals(SecurityMode.OPTIONAL)
                                 ? ": TLS is enabled, and plaintext clients can still connect"
                                 : ""));
-        securing.awaitServed(authority);
-        ClientSettings settings = own.open(securing.bootstrap());
-        return new Result(keeping.toString(), mode, steps.done(), settings);
+        setup.awaitServed(authority);
+        ClientSettings settings = account.open(setup.bootstrap());
+        return new Result(files.toString(), mode, steps.done(), settings);
     }
 
-    private void show(Result result, SecurityDirectory keeping) {
+    private void show(Result result, SecurityDirectory files) {
         ClientSettings settings = result.settings;
         output.show(result, out -> {
             out.println();
-            out.println("# Java, Kafka's tools, chronik --command-config: " + keeping.file("admin.properties"));
+            out.println("# Java, Kafka's tools, chronik --command-config: " + files.file("admin.properties"));
             out.print(settings.java());
             out.println();
-            out.println("# librdkafka; kcat -F " + keeping.file("admin.conf") + " -L");
+            out.println("# librdkafka; kcat -F " + files.file("admin.conf") + " -L");
             out.print(settings.librdkafka());
             out.println();
-            out.println("# Python (confluent-kafka): " + keeping.file("admin.py"));
+            out.println("# Python (confluent-kafka): " + files.file("admin.py"));
             out.print(settings.python());
             out.println();
             out.println("Other clients need a user and password (chronik security user set NAME), the CA certificate "
-                    + keeping.file(SecurityDirectory.TRUSTED));
-            out.println("and client properties like those in " + keeping.file("user.properties")
-                    + ", user.conf or user.py.");
+                    + files.file(SecurityDirectory.TRUSTED));
+            out.println(
+                    "and client properties like those in " + files.file("user.properties") + ", user.conf or user.py.");
             if (result.security.equals(SecurityMode.OPTIONAL))
                 out.println("Once all clients use TLS, and health probes and Prometheus use https://, run: chronik"
                         + " security finish");

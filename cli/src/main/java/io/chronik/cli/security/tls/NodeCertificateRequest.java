@@ -17,20 +17,20 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 
-/// What a node asks an authority to sign (PKCS10).
+/// A node's certificate signing request (PKCS #10).
 ///
-/// @param hosts the names and addresses by which it says that it is reached
+/// @param hosts the host names and IP addresses at which the node says that it can be reached
 record NodeCertificateRequest(PublicKey key, List<String> hosts) {
     NodeCertificateRequest {
         hosts = List.copyOf(hosts);
     }
 
-    /// What a node is called in its certificate, besides its hosts.
+    /// The URI that identifies a node in its certificate.
     static String uri(String clusterId, int node) {
         return "chronik://" + clusterId + "/node/" + node;
     }
 
-    /// Fails for a request of another node, and for one whose sender does not have the key.
+    /// Rejects a request that is for another node or is not signed with its own key.
     static NodeCertificateRequest read(String text, String clusterId, int node) {
         String what = "the certificate request of node " + node;
         try {

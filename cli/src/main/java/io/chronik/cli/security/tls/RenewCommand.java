@@ -61,65 +61,62 @@ public final class RenewCommand extends AdministratorCommand {
     protected int run(Admin admin) {
         Instant now = Instant.now();
         StepLog steps = new StepLog(output);
-        SecurityDirectory keeping = directory.open();
-        try (ClusterTlsSetup securing = new ClusterTlsSetup(admin, connection, keeping, steps, now)) {
-            renew(securing, keeping, steps, now);
+        SecurityDirectory files = directory.open();
+        try (ClusterTlsSetup setup = new ClusterTlsSetup(admin, connection, files, steps, now)) {
+            renew(setup, files, steps, now);
         }
-        output.show(new Result(keeping.toString(), steps.done()), _ -> {});
+        output.show(new Result(files.toString(), steps.done()), _ -> {});
         return 0;
     }
 
-    private void renew(ClusterTlsSetup securing, SecurityDirectory keeping, StepLog steps, Instant now) {
+    private void renew(ClusterTlsSetup setup, SecurityDirectory files, StepLog steps, Instant now) {
         CertificateAuthority authority = next(
-                securing.authority()
-                        .orElseThrow(() -> new Failure("no CA found in " + keeping
+                setup.authority()
+                        .orElseThrow(() -> new Failure("no CA found in " + files
                                 + "; pass its directory with --directory, or run `chronik security init`")),
-                securing,
-                keeping,
+                setup,
+                files,
                 steps,
                 now);
-        securing.trust(authority);
-        securing.certify(authority, List.of(), directory.life(), true);
-        securing.awaitServed(authority);
-        new AdminAccount(administrator(keeping), keeping, steps).certify(authority, now, directory.life(), true);
+        setup.trust(authority);
+        setup.certify(authority, List.of(), directory.life(), true);
+        setup.awaitServed(authority);
+        new AdminAccount(administrator(files), files, steps).certify(authority, now, directory.life(), true);
         if (retire) {
-            securing.trustOnly(authority);
-            keeping.save(authority);
+            setup.trustOnly(authority);
+            files.save(authority);
         }
         if (newAuthority)
             steps.report(
                     "clients",
-                    "need the new " + keeping.file(SecurityDirectory.TRUSTED) + " before "
+                    "need the new " + files.file(SecurityDirectory.TRUSTED) + " before "
                             + ClusterTlsSetup.day(authority.former().getFirst())
                             + "; then run `chronik security renew --retire`");
     }
 
-    /// The one that signs from now on. An authority is only left when every node can get a certificate of the next.
+    /// Returns the CA that signs from now on. Old CAs are retired only if every node is online to get a new
+    /// certificate.
     private CertificateAuthority next(
-            CertificateAuthority present,
-            ClusterTlsSetup securing,
-            SecurityDirectory keeping,
-            StepLog steps,
-            Instant now) {
+            CertificateAuthority current, ClusterTlsSetup setup, SecurityDirectory files, StepLog steps, Instant now) {
         if (newAuthority) {
-            CertificateAuthority next = present.successor(now);
-            keeping.save(next);
+            CertificateAuthority next = current.successor(now);
+            files.save(next);
             steps.report(
                     "authority",
-                    "new CA created: " + keeping.file(SecurityDirectory.AUTHORITY) + "; the old CA is still trusted");
+                    "new CA created: " + files.file(SecurityDirectory.AUTHORITY) + "; the old CA is still trusted");
             return next;
         }
-        if (!retire) return present;
-        List<Node> absent = securing.absent();
+        if (!retire) return current;
+        List<Node> absent = setup.absent();
         if (!absent.isEmpty())
             throw new Failure("node " + absent.getFirst().id()
                     + " is offline, and its old certificate would be rejected; start it first, or decommission it"
                     + " with `chronik node remove`");
-        return present.alone();
+        return current.alone();
     }
 
-    private static String administrator(SecurityDirectory keeping) {
-        return keeping.read(SecurityDirectory.ADMIN)
+    private static String administrator(SecurityDirectory files) {
+        return files.read(SecurityDirectory.ADMIN)
                 .map(text -> CertificateSigner.commonName(
                         Pems.certificates(text, SecurityDirectory.ADMIN).getFirst()))
                 .orElse("admin");

@@ -17,13 +17,13 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.Set;
 
-/// The administrator's directory, which nobody else can enter (mode 700), and its files, which nobody else can read
-/// (600). A file is replaced as a whole, so a command that was broken off can be repeated.
+/// The directory with the CA and the administrator's credentials. It has mode 700, and its files have mode 600.
+/// Files are replaced atomically, so an interrupted command can be run again.
 ///
-///     authority.key      the authority's key and certificates: who has it can let in anybody
-///     authority.pem      whom clients have to trust; no secret
+///     authority.key      the CA's private key and certificates; it can issue a certificate for any user
+///     authority.pem      the CA certificates that clients must trust; not secret
 ///     admin.pem          the administrator's key and certificate
-///     admin.password     the same person's password
+///     admin.password     the administrator's SCRAM password
 final class SecurityDirectory {
     static final String AUTHORITY = "authority.key";
     static final String TRUSTED = "authority.pem";
@@ -39,7 +39,7 @@ final class SecurityDirectory {
         this.directory = directory;
     }
 
-    /// Makes the directory if there is none, and shuts out others if there is one.
+    /// Creates the directory if necessary, and restricts it to its owner.
     static SecurityDirectory in(Path directory) {
         Path whole = directory.toAbsolutePath().normalize();
         try {
@@ -69,7 +69,7 @@ final class SecurityDirectory {
         }
     }
 
-    /// On the disk when this returns.
+    /// Replaces the file atomically. It is durable when this returns.
     void write(String name, String text) {
         try {
             Path whole = Files.createTempFile(directory, "." + name, ".new", asFileAttribute(READ));
@@ -92,7 +92,7 @@ final class SecurityDirectory {
                 .map(text -> CertificateAuthority.read(text, file(AUTHORITY).toString()));
     }
 
-    /// What clients trust is written first: it must not miss an authority that signs.
+    /// Writes the trusted certificates first, so that they always include the CA that signs.
     void save(CertificateAuthority authority) {
         write(TRUSTED, Pems.text(authority.trusted()));
         write(AUTHORITY, authority.pem());

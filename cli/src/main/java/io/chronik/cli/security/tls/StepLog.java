@@ -4,11 +4,12 @@ import io.chronik.cli.output.Output;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a command does, said as it happens: whoever repeats it after it was broken off sees what was done already.
+/// Prints a command's steps as they complete, so that a user who reruns an interrupted command sees what was
+/// already done. Also collects them for the JSON output.
 final class StepLog {
     private static final int WIDTH = 16;
 
-    /// `what` it is about, and how that is now.
+    /// `what` is the step's subject, and `state` is the result.
     record Step(String what, String state) {}
 
     private final Output output;

@@ -2,11 +2,11 @@ package io.chronik.cli.security.user;
 
 import java.security.SecureRandom;
 
-/// Passwords that nobody guesses.
+/// Generates strong random passwords.
 public final class PasswordGenerator {
-    /// Nothing that a shell, a properties file or a JAAS line would read as its own.
+    /// No character that is special in a shell, a properties file or a JAAS entry.
     private static final String LETTERS = "abcdefghijkmnopqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
-    /// Of log2(57) bits each: 186.
+    /// 32 characters from 57 give 186 bits of entropy.
     private static final int LENGTH = 32;
 
     private PasswordGenerator() {}

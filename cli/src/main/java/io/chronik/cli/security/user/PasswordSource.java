@@ -13,7 +13,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// Where a password comes from: never from the command line, which `ps` shows to everybody.
+/// The options that supply a password. It is never taken from the command line, which other users can see in `ps`.
 final class PasswordSource {
     private static final String STANDARD_INPUT = "-";
 
@@ -31,7 +31,7 @@ final class PasswordSource {
         return generate;
     }
 
-    /// Names a place where the command line has two.
+    /// Whether the command line names two sources.
     boolean isContradictory() {
         return generate && file != null;
     }
@@ -62,7 +62,7 @@ final class PasswordSource {
         }
     }
 
-    /// Twice: nobody sees what is typed.
+    /// Prompts twice, because the input is hidden.
     @SuppressWarnings("SystemConsoleNull") // only some implementations always give one
     private static String typed(String user) {
         Console console = System.console();

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
             "  pass ann | chronik security user set ann",
         })
 final class UserSet extends AdministratorCommand {
-    /// What people write for a mechanism; its name is in `kafka`.
+    /// The SCRAM mechanisms. `toString` gives the spelling that users type.
     enum Mechanism {
         SCRAM_SHA_256(ScramMechanism.SCRAM_SHA_256),
         SCRAM_SHA_512(ScramMechanism.SCRAM_SHA_512);
@@ -73,7 +73,7 @@ final class UserSet extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        var _ = UserAdmin.all(admin); // Who has no right hears so before he types a password.
+        var _ = UserAdmin.all(admin); // Fail on missing authorization before prompting for a password.
         String password = source.read(user);
         List<ScramMechanism> wanted =
                 mechanisms.stream().distinct().map(each -> each.kafka).toList();

@@ -1,4 +1,5 @@
-/// `chronik security user`: users who log in with a password (SCRAM).
+/// `chronik security user`: manages SCRAM users through `io.chronik.admin.security`. [UserCommand] lists the
+/// subcommands.
 @NullMarked
 package io.chronik.cli.security.user;
 
