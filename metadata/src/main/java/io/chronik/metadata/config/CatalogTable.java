@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The settings of one kind of resource, from a table that is a resource of this class. A row:
 ///
-///     name | type | default ("null" for none) | rule | update mode | honoured, ignored or refused | text
+///     name | type | default ("null" for none) | rule | update mode | honoured, ignored or rejected | text
 final class CatalogTable {
     private static final String KNOWN_ONLY = "A Kafka config that Chronik stores and describes, but otherwise ignores";
 
@@ -74,7 +74,7 @@ final class CatalogTable {
         return switch (cell) {
             case "honoured" -> new Treatment.Honoured();
             case "ignored" -> new Treatment.Ignored(text);
-            case "refused" -> new Treatment.Rejected(text);
+            case "rejected" -> new Treatment.Rejected(text);
             default -> throw new IllegalStateException("no such treatment: " + cell);
         };
     }

@@ -1,98 +1,98 @@
 package io.chronik.server.config;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import java.util.List;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.coordinator.group.GroupConfig;
-import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
-import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
-import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
-import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
-import org.apache.kafka.raft.KRaftConfigs;
-import org.apache.kafka.raft.MetadataLogConfig;
-import org.apache.kafka.raft.QuorumConfig;
-import org.apache.kafka.server.config.ServerConfigs;
-import org.apache.kafka.server.log.remote.storage.RemoteLogManagerConfig;
+import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.apache.kafka.storage.internals.log.LogConfig;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The tables are our own; an upgrade of Kafka's libraries that moves a name, type or default shows here.
+/// Compares Chronik's own tables of settings with Kafka's `ConfigDef`s, so that an upgrade of Kafka's libraries that
+/// changes a name, type or default fails here.
 class CatalogMatchesKafkaTest {
-    /// Where a node without configuration means something else than Kafka's code does.
-    private static final Map<String, String> ON_PURPOSE = Map.ofEntries(
-            Map.entry("log.dir", "./chronik-data"),
-            Map.entry("group.coordinator.threads", "2"),
-            Map.entry("group.coordinator.background.threads", "1"),
-            Map.entry("offsets.topic.replication.factor", "1"),
-            Map.entry("streams.assignor.name", "sticky"),
-            Map.entry("controller.quorum.append.linger.ms", "0"),
-            Map.entry("controller.quorum.election.backoff.max.ms", "100"),
-            Map.entry("controller.quorum.election.timeout.ms", "300"),
-            Map.entry("controller.quorum.fetch.timeout.ms", "1000"),
-            Map.entry("controller.quorum.request.timeout.ms", "1000"));
+    private static final Map<ConfigResource.Type, ConfigDef> KAFKA = Map.of(
+            ConfigResource.Type.BROKER, AbstractKafkaConfig.CONFIG_DEF,
+            ConfigResource.Type.TOPIC, LogConfig.configDefCopy(),
+            ConfigResource.Type.GROUP, GroupConfig.CONFIG_DEF);
+
+    /// Node settings that have Kafka's default value, but behave differently while they are not set.
+    private static final Set<String> DIFFERENT_WHEN_UNSET = Set.of(
+            "advertised.listeners",
+            "default.replication.factor",
+            "min.insync.replicas",
+            "queued.max.request.bytes",
+            "replica.selector.class");
+
+    /// Each value starts with the default in backticks, or with the word None.
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| `([^`]+)` \\| (?:`([^`]*)`|None)[^|]*\\| (?:`([^`]*)`|None)[^|]*\\| \\w");
 
     private final KafkaConfigCatalog catalog = new KafkaConfigCatalog();
 
-    @Test
-    void topicSettingsAreKafkas() {
-        assertThat(own(ConfigResource.Type.TOPIC, "chronik.")).isEqualTo(kafkas(LogConfig.configDefCopy()));
-    }
+    private record Defaults(
+            @Nullable String chronik, @Nullable String kafka) {}
 
     @Test
-    void groupSettingsAreKafkas() {
-        assertThat(own(ConfigResource.Type.GROUP, "chronik.")).isEqualTo(kafkas(GroupConfig.CONFIG_DEF));
-    }
-
-    @Test
-    void nodeSettingsAreKafkas() {
-        assertThat(own(ConfigResource.Type.BROKER, "chronik."))
-                .containsAllEntriesOf(kafkas(LogConfig.SERVER_CONFIG_DEF))
-                .containsAllEntriesOf(kafkas(GroupCoordinatorConfig.CONFIG_DEF))
-                .containsAllEntriesOf(kafkas(QuorumConfig.CONFIG_DEF));
+    void everyKafkaSettingIsKnownWithKafkasType() {
+        KAFKA.forEach((type, definition) -> definition
+                .configKeys()
+                .forEach((name, key) -> assertThat(catalog.find(type, name).map(ConfigKey::type))
+                        .as(name)
+                        .contains(key.type)));
     }
 
     @Test
-    void internalSettingsAreKnownToo() {
-        assertKnown(ConfigResource.Type.TOPIC, LogConfig.configDefCopy());
-        assertKnown(ConfigResource.Type.GROUP, GroupConfig.CONFIG_DEF);
-        for (ConfigDef ofBrokers : List.of(
-                LogConfig.SERVER_CONFIG_DEF,
-                GroupCoordinatorConfig.CONFIG_DEF,
-                QuorumConfig.CONFIG_DEF,
-                MetadataLogConfig.CONFIG_DEF,
-                KRaftConfigs.CONFIG_DEF,
-                ServerConfigs.CONFIG_DEF,
-                RemoteLogManagerConfig.configDef(),
-                ShareGroupConfig.CONFIG_DEF,
-                TransactionLogConfig.CONFIG_DEF,
-                TransactionStateManagerConfig.CONFIG_DEF)) assertKnown(ConfigResource.Type.BROKER, ofBrokers);
+    void topicsAndGroupsListExactlyKafkasPublicSettingsBesideChroniksOwn() {
+        for (ConfigResource.Type type : Set.of(ConfigResource.Type.TOPIC, ConfigResource.Type.GROUP)) {
+            assertThat(catalog.keys(type))
+                    .map(ConfigKey::name)
+                    .filteredOn(name -> !name.startsWith("chronik."))
+                    .containsExactlyInAnyOrderElementsOf(requireNonNull(KAFKA.get(type)).configKeys().values().stream()
+                            .filter(key -> !key.internalConfig)
+                            .map(key -> key.name)
+                            .toList());
+        }
     }
 
-    private void assertKnown(ConfigResource.Type type, ConfigDef definition) {
-        assertThat(definition.names())
-                .filteredOn(name -> catalog.find(type, name).isEmpty())
-                .isEmpty();
+    @Test
+    void theReferenceListsExactlyTheDefaultsThatDifferFromKafkas() throws IOException {
+        // Given
+        Map<String, Defaults> different = new TreeMap<>();
+        KAFKA.forEach((type, definition) -> definition.configKeys().forEach((name, key) -> {
+            Defaults defaults = new Defaults(
+                    catalog.find(type, name).orElseThrow().defaultValue(),
+                    key.hasDefault() ? ConfigDef.convertToString(key.defaultValue, key.type) : null);
+            if (!Objects.equals(defaults.chronik, defaults.kafka) || DIFFERENT_WHEN_UNSET.contains(name))
+                different.put(name, defaults);
+        }));
+
+        // Then
+        assertThat(documentedDifferences()).containsExactlyInAnyOrderEntriesOf(different);
     }
 
-    private Map<String, String> own(ConfigResource.Type type, String withoutPrefix) {
-        Map<String, String> keys = new TreeMap<>();
-        for (ConfigKey key : catalog.keys(type))
-            if (!key.name().startsWith(withoutPrefix)) keys.put(key.name(), key.type() + " = " + key.defaultValue());
-        return keys;
-    }
-
-    private static Map<String, String> kafkas(ConfigDef definition) {
-        Map<String, String> keys = new TreeMap<>();
-        definition.configKeys().forEach((name, key) -> {
-            String value = ON_PURPOSE.getOrDefault(name, ConfigDef.convertToString(key.defaultValue, key.type));
-            if (!key.internalConfig) keys.put(name, key.type + " = " + value);
-        });
-        return keys;
+    private static Map<String, Defaults> documentedDifferences() throws IOException {
+        // Tests run in the module's directory or in the repository's.
+        Path docs = Files.isDirectory(Path.of("docs")) ? Path.of("docs") : Path.of("../docs");
+        String page = Files.readString(docs.resolve("reference/configuration.md"));
+        int start = page.indexOf("## Defaults that differ from Kafka");
+        Map<String, Defaults> rows = new TreeMap<>();
+        for (Matcher row = ROW.matcher(page).region(start, page.indexOf("\n## ", start)); row.find(); )
+            rows.put(row.group(1), new Defaults(row.group(2), row.group(3)));
+        return rows;
     }
 }

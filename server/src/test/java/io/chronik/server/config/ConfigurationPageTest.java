@@ -18,13 +18,13 @@ class ConfigurationPageTest {
     @Test
     void thePageSaysWhatTheNodeDoes() throws IOException {
         // Given
-        Path page = repository().resolve("docs/configuration.md");
-        String expected = new ConfigurationPage().render();
+        Path page = repository().resolve("docs/reference/configuration.md");
+        String expected = new ConfigurationPage().render(Files.readString(page));
         if (Boolean.getBoolean(REWRITE)) Files.writeString(page, expected);
 
         // Then
         assertThat(Files.readString(page))
-                .withFailMessage("docs/configuration.md is stale; run this test with -D" + REWRITE + "=true")
+                .withFailMessage(page + " is stale; run this test with -D" + REWRITE + "=true")
                 .isEqualTo(expected);
     }
 
