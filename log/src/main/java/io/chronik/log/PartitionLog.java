@@ -134,9 +134,4 @@ public interface PartitionLog extends AutoCloseable {
         CLIENT,
         COORDINATOR
     }
-
-    /// A copy of raw batches, as read; for coordinators that replay and for tools.
-    interface BatchBuffer {
-        ByteBuffer bytes();
-    }
 }

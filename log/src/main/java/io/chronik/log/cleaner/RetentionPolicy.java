@@ -1,7 +1,7 @@
 package io.chronik.log.cleaner;
 
 import io.chronik.log.config.LogSettings.RetentionSettings;
-import io.chronik.log.segment.Segment;
+import io.chronik.log.segment.SegmentInfo;
 import java.util.List;
 
 /// Which segments a log no longer keeps: the oldest ones, as long as each is below the start offset, too old, or
@@ -20,12 +20,12 @@ public final class RetentionPolicy {
     }
 
     /// How many segments, from the oldest on, go.
-    public int deletable(List<Segment> segments) {
+    public int deletable(List<? extends SegmentInfo> segments) {
         long total = 0;
-        for (Segment segment : segments) total += segment.sizeBytes();
+        for (SegmentInfo segment : segments) total += segment.sizeBytes();
         int count = 0;
-        for (Segment segment : segments) {
-            if (segment.isEmpty() || segment.nextOffset() > highWatermark) break;
+        for (SegmentInfo segment : segments) {
+            if (segment.sizeBytes() == 0 || segment.nextOffset() > highWatermark) break;
             if (!isBelowStart(segment) && !isTooOld(segment) && !isTooMuch(segment, total)) break;
             total -= segment.sizeBytes();
             count++;
@@ -33,16 +33,16 @@ public final class RetentionPolicy {
         return count;
     }
 
-    private boolean isBelowStart(Segment segment) {
+    private boolean isBelowStart(SegmentInfo segment) {
         return segment.nextOffset() <= startOffset;
     }
 
-    private boolean isTooOld(Segment segment) {
+    private boolean isTooOld(SegmentInfo segment) {
         if (!settings.enabled() || settings.ms() < 0) return false;
         return nowMs - segment.newestMs() > settings.ms();
     }
 
-    private boolean isTooMuch(Segment segment, long total) {
+    private boolean isTooMuch(SegmentInfo segment, long total) {
         return settings.enabled() && settings.bytes() >= 0 && total - segment.sizeBytes() >= settings.bytes();
     }
 }

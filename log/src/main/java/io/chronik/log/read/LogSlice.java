@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// A run of whole batches inside one segment file. It keeps the file open until [#close()], also when retention
 /// deletes it meanwhile. Close it exactly once, from any thread.
-public interface LogSlice extends AutoCloseable {
+public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
     int sizeBytes();
 
     /// Base offset of the first batch, or the fetch offset when the slice is empty.

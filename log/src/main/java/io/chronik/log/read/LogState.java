@@ -68,9 +68,9 @@ public record LogState(
     }
 
     @Override
-    public LogSlice read(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
+    public ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
         if (fromOffset < startOffset || fromOffset > endOffset) {
-            throw new OffsetOutOfRange(fromOffset, startOffset, endOffset);
+            return new ReadResult.OutOfRange(startOffset, endOffset);
         }
         files.damage().check(fromOffset);
         unread.onRead();
@@ -85,7 +85,7 @@ public record LogState(
             return new FileSlice.Empty(fromOffset);
         } catch (NoSuchFileException replacedMeanwhile) {
             LogState newer = newer(replacedMeanwhile);
-            return newer.read(fromOffset, limitOffset, maxBytes, atLeastOne);
+            return newer.tryRead(fromOffset, limitOffset, maxBytes, atLeastOne);
         } catch (LogDamaged e) {
             if (!isCut()) throw e;
             throw new LogFailure("the log was cut while it was read at offset " + fromOffset, e, false);

@@ -33,11 +33,22 @@ public interface LogView {
     /// Reads inside these ranges fail with [LogDamaged]; what is before and behind them is served. Ascending.
     List<DamagedRange> damage();
 
-    /// Whole batches from the one that contains `fromOffset`, up to and excluding batches at or above
-    /// `limitOffset`, at most `maxBytes` of them; when the first batch alone is larger than `maxBytes`, it is
-    /// returned if `atLeastOne`. Empty slice at the end.
-    /// Throws [OffsetOutOfRange] when `fromOffset` is below the start or above the end.
-    LogSlice read(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne);
+    /// Reads complete batches from one segment, starting with the batch that contains `fromOffset`. The slice ends
+    /// before the first batch at or above `limitOffset`, and has at most `maxBytes`. If the first batch alone is
+    /// larger, it is returned only with `atLeastOne`. The slice is empty at the end of the log. The caller must close
+    /// it.
+    ///
+    /// Throws [LogDamaged] if `fromOffset` is in a damaged range, and `LogFailure` if the disk fails.
+    ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne);
+
+    /// Like [#tryRead], for callers that need the data immediately and expect it to be there, such as coordinators
+    /// and the metadata log. Throws [OffsetOutOfRange] if `fromOffset` is outside the log.
+    default LogSlice read(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {
+        return switch (tryRead(fromOffset, limitOffset, maxBytes, atLeastOne)) {
+            case LogSlice slice -> slice;
+            case ReadResult.OutOfRange(long start, long end) -> throw new OffsetOutOfRange(fromOffset, start, end);
+        };
+    }
 
     /// The first record at or after `timestampMs` among records below `limitOffset` (ListOffsets by timestamp).
     Optional<TimestampAndOffset> firstAtOrAfter(long timestampMs, long limitOffset);

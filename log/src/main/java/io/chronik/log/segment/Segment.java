@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// One file of a log, `<base offset>.log`, and what is known about its content. Only the last segment of a log
 /// grows, and only by the log's owner; a sealed one never changes. Other threads see it through a published
 /// [LogState], which carries the end of the last segment itself.
-public final class Segment {
+public final class Segment implements SegmentInfo {
     private final long baseOffset;
     private final SegmentFile file;
     private final long createdMs;
@@ -92,6 +92,7 @@ public final class Segment {
         return file;
     }
 
+    @Override
     public int sizeBytes() {
         return sizeBytes;
     }
@@ -100,7 +101,7 @@ public final class Segment {
         return sizeBytes == 0;
     }
 
-    /// Exclusive: the offset after its last batch.
+    @Override
     public long nextOffset() {
         return nextOffset;
     }
@@ -113,8 +114,7 @@ public final class Segment {
         return maxTimestampOffset;
     }
 
-    /// How young its newest record is, for all that must not happen too early: a record without a timestamp counts from
-    /// its append on. -1 when it is not known.
+    @Override
     public long newestMs() {
         return Math.max(maxTimestamp, untimedMs);
     }

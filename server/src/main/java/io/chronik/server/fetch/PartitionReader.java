@@ -1,5 +1,6 @@
 package io.chronik.server.fetch;
 
+import io.chronik.log.read.ReadResult;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogSlice;
@@ -168,16 +169,30 @@ final class PartitionReader {
         if (!view.leading() && target.fetchOffset() > log.endOffset()) {
             return failed(target, Errors.OFFSET_NOT_AVAILABLE);
         }
-        int maxBytes = Math.min(leftBytes, target.maxBytes());
+        return addRecords(data, target, view, Math.min(leftBytes, target.maxBytes()), atLeastOne, client);
+    }
+
+    /// Returns `data` with the records that the consumer may read, or an error response.
+    private static PartitionData addRecords(
+            PartitionData data, FetchTarget target, PartitionView view, int maxBytes, boolean atLeastOne, Client client) {
+        LogView log = view.log();
+        long offset = target.fetchOffset();
+        long limit = client.limit(view);
+        boolean wanted = offset < limit && (maxBytes > 0 || atLeastOne);
+        if (!wanted && offset >= log.startOffset() && offset <= log.endOffset()) return data;
         try {
-            long limit = client.limit(view);
-            data.setRecords(records(log, target, limit, maxBytes, atLeastOne));
-            if (client.isolation() == IsolationLevel.READ_COMMITTED
-                    && data.records().sizeInBytes() > 0) {
-                data.setAbortedTransactions(aborted(log, target.fetchOffset(), limit));
-            }
-            return data;
-        } catch (OffsetOutOfRange | LogDamaged | LogFailure failure) {
+            return switch (log.tryRead(offset, limit, Math.max(0, maxBytes), atLeastOne)) {
+                case LogSlice slice -> {
+                    data.setRecords(SliceRecords.orEmpty(slice));
+                    if (client.isolation() == IsolationLevel.READ_COMMITTED && slice.sizeBytes() > 0) {
+                        data.setAbortedTransactions(aborted(log, offset, limit));
+                    }
+                    yield data;
+                }
+                case ReadResult.OutOfRange _ -> failed(target, Errors.OFFSET_OUT_OF_RANGE);
+            };
+        } catch (LogDamaged | LogFailure failure) {
+            if (data.records() instanceof SliceRecords(var slice)) slice.close();
             return failed(target, ErrorMapping.of(failure));
         }
     }
@@ -189,18 +204,6 @@ final class PartitionReader {
                         .setProducerId(one.producerId())
                         .setFirstOffset(one.firstOffset()))
                 .toList();
-    }
-
-    private static BaseRecords records(
-            LogView log, FetchTarget target, long limitOffset, int maxBytes, boolean atLeastOne) {
-        boolean wanted = target.fetchOffset() < limitOffset && (maxBytes > 0 || atLeastOne);
-        if (!wanted && target.fetchOffset() >= log.startOffset() && target.fetchOffset() <= log.endOffset()) {
-            return MemoryRecords.EMPTY;
-        }
-        LogSlice slice = log.read(target.fetchOffset(), limitOffset, Math.max(0, maxBytes), atLeastOne);
-        if (slice.sizeBytes() > 0) return new SliceRecords(slice);
-        slice.close();
-        return MemoryRecords.EMPTY;
     }
 
     /// Kafka's list of aborted transactions is null when reading the replica fails, and empty when it is not tried.

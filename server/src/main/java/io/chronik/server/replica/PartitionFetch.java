@@ -58,9 +58,7 @@ final class PartitionFetch {
                         .setDivergingEpoch(
                                 new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
             case FollowerCheck.OutOfRange(long startOffset, long endOffset) ->
-                Optional.of(failed(Errors.OFFSET_OUT_OF_RANGE)
-                        .setLogStartOffset(startOffset)
-                        .setLastStableOffset(endOffset));
+                Optional.of(outOfRange(startOffset, endOffset));
             case FollowerCheck.Rejected(Errors error) -> Optional.of(failed(error));
         };
     }
@@ -73,6 +71,11 @@ final class PartitionFetch {
                 .setLastStableOffset(view.lastStableOffset())
                 .setLogStartOffset(view.log().startOffset())
                 .setRecords(MemoryRecords.EMPTY);
+    }
+
+    /// Between nodes, the last stable offset of this error carries the leader's log end offset.
+    PartitionData outOfRange(long startOffset, long endOffset) {
+        return failed(Errors.OFFSET_OUT_OF_RANGE).setLogStartOffset(startOffset).setLastStableOffset(endOffset);
     }
 
     PartitionData failed(Errors error) {

@@ -1,5 +1,6 @@
 package io.chronik.server.replica;
 
+import io.chronik.log.read.ReadResult;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -168,20 +169,12 @@ final class ReadyFetches {
         if (!view.leading()) return question.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         if (view.leaderEpoch() != question.position.leaderEpoch()) return question.failed(Errors.FENCED_LEADER_EPOCH);
         LogView log = view.log();
-        PartitionData data = question.from(view);
         try {
-            LogSlice slice = log.read(
-                    question.position.fetchOffset(),
-                    log.endOffset(),
-                    Math.min(leftBytes, question.maxBytes()),
-                    atLeastOne);
-            if (slice.sizeBytes() > 0) return data.setRecords(new SliceRecords(slice));
-            slice.close();
-            return data;
-        } catch (OffsetOutOfRange outside) {
-            return question.failed(Errors.OFFSET_OUT_OF_RANGE)
-                    .setLogStartOffset(log.startOffset())
-                    .setLastStableOffset(log.endOffset());
+            int maxBytes = Math.min(leftBytes, question.maxBytes());
+            return switch (log.tryRead(question.position.fetchOffset(), log.endOffset(), maxBytes, atLeastOne)) {
+                case LogSlice slice -> question.from(view).setRecords(SliceRecords.orEmpty(slice));
+                case ReadResult.OutOfRange _ -> question.outOfRange(log.startOffset(), log.endOffset());
+            };
         } catch (LogDamaged | LogFailure failure) {
             return question.failed(ErrorMapping.of(failure));
         }

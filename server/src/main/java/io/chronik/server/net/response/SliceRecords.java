@@ -1,5 +1,6 @@
 package io.chronik.server.net.response;
 
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import io.chronik.log.read.LogSlice;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
@@ -7,6 +8,13 @@ import org.apache.kafka.common.record.internal.RecordsSend;
 /// File bytes as the records of a Fetch response. The encoder sends them with sendfile where it can, and closes the
 /// slice when they are sent or the connection is gone.
 public record SliceRecords(LogSlice slice) implements BaseRecords {
+    /// The records of `slice`. An empty slice is closed and yields empty records.
+    public static BaseRecords orEmpty(LogSlice slice) {
+        if (slice.sizeBytes() > 0) return new SliceRecords(slice);
+        slice.close();
+        return MemoryRecords.EMPTY;
+    }
+
     @Override
     public int sizeInBytes() {
         return slice.sizeBytes();
