@@ -61,7 +61,6 @@ public final class FileLogStore implements LogStore {
     private final Path dataDir;
     private final AutoCloseable lock;
     private final Uuid directoryId;
-    private final boolean startedClean;
     private final BackgroundExecutor background;
     private final DiskSyncer syncer;
     private final LogServices services;
@@ -81,7 +80,7 @@ public final class FileLogStore implements LogStore {
         this.disk = disk;
         this.dataDir = dataDir;
         this.lock = lock;
-        this.startedClean = removeCleanMarker();
+        boolean startedClean = removeCleanMarker();
         this.directoryId = readOrCreateId();
         Path partitions = dataDir.resolve(PARTITIONS);
         disk.createDirectories(partitions);
@@ -337,11 +336,6 @@ public final class FileLogStore implements LogStore {
     @Override
     public Uuid directoryId() {
         return directoryId;
-    }
-
-    @Override
-    public boolean startedClean() {
-        return startedClean;
     }
 
     @Override

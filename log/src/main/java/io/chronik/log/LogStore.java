@@ -54,9 +54,6 @@ public interface LogStore extends AutoCloseable {
     /// Identity of this directory (KIP-858): written once, when it is first used.
     Uuid directoryId();
 
-    /// Whether the last stop left the marker of a clean shutdown.
-    boolean startedClean();
-
     /// Bytes used by all logs, and free and total bytes of the file system.
     Usage usage();
 

@@ -97,9 +97,7 @@ class FileLogStoreTest {
         store.close();
 
         // Then
-        FileLogStore next = open();
-        assertThat(next.startedClean()).isTrue();
-        next.close();
+        assertThat(dataDir.resolve("clean-shutdown")).exists();
     }
 
     @Test
@@ -153,20 +151,23 @@ class FileLogStoreTest {
     @Test
     void remembersACleanStopOnceAndItsIdentityForEver() {
         // Given
+        Path marker = dataDir.resolve("clean-shutdown");
         FileLogStore first = open();
         first.close();
+        boolean cleanAfterFirst = Files.exists(marker);
 
         // When
         FileLogStore second = open();
-        boolean secondClean = second.startedClean();
+        boolean cleanWhileRunning = Files.exists(marker);
         PartitionLog left = second.openOrCreate(TestLogs.ID, LogSettings.defaults(), 1000);
         second.close();
+        boolean cleanWithAnOpenLog = Files.exists(marker);
         FileLogStore third = open();
 
         // Then
-        assertThat(first.startedClean()).isFalse();
-        assertThat(secondClean).isTrue();
-        assertThat(third.startedClean()).isFalse();
+        assertThat(cleanAfterFirst).isTrue();
+        assertThat(cleanWhileRunning).isFalse();
+        assertThat(cleanWithAnOpenLog).isFalse();
         assertThat(third.directoryId()).isEqualTo(first.directoryId());
         assertThat(left.id()).isEqualTo(TestLogs.ID);
         third.close();

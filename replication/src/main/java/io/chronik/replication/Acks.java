@@ -5,17 +5,11 @@ import java.util.Optional;
 /// What an append waits for (Produce `acks`).
 public enum Acks {
     /// Nothing; there is no reply.
-    NONE(0),
+    NONE,
     /// Durable on the leader.
-    LEADER(1),
+    LEADER,
     /// Durable on every in-sync replica: below the high watermark.
-    ALL(-1);
-
-    private final int wire;
-
-    Acks(int wire) {
-        this.wire = wire;
-    }
+    ALL;
 
     public static Optional<Acks> of(short wire) {
         return switch (wire) {
@@ -24,9 +18,5 @@ public enum Acks {
             case -1 -> Optional.of(ALL);
             default -> Optional.empty();
         };
-    }
-
-    public int wire() {
-        return wire;
     }
 }

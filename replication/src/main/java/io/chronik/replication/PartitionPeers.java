@@ -17,18 +17,4 @@ public interface PartitionPeers {
     /// Records [fromOffset, toOffset) were committed as far as this replica knew, and its leader does not have them: an
     /// unclean election has lost them. For whoever counts.
     default void onCommittedLost(TopicIdPartition id, long fromOffset, long toOffset) {}
-
-    /// A node that is alone: there is nobody to ask.
-    PartitionPeers NONE = new PartitionPeers() {
-        @Override
-        public void fetchNext(Partition partition, FetchPoint point) {}
-
-        @Override
-        public void stopFetching(TopicIdPartition id) {}
-
-        @Override
-        public void proposeIsr(Partition partition, IsrProposal proposal) {
-            partition.lane().execute(() -> partition.onIsrProposalResult(proposal, new IsrProposalResult.Unknown()));
-        }
-    };
 }

@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.config.LogStoreOptions;
@@ -234,7 +235,7 @@ public final class SimulatedNode {
                     () -> cluster.time().nowMs(),
                     cluster.topics(),
                     this,
-                    MAX_LAG_MS);
+                    MAX_LAG_MS, MemoryPool::unlimited);
             this.clientApis = cluster.topics().hasCoordinators()
                     ? ClientApis.of(id, process, member.metadata(registry), registry, cluster.topics(), peers)
                     : ClientApis.none();

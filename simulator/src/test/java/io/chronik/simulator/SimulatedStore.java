@@ -93,11 +93,6 @@ final class SimulatedStore implements LogStore {
     }
 
     @Override
-    public boolean startedClean() {
-        return false;
-    }
-
-    @Override
     public Usage usage() {
         return new Usage(0, 0, 0);
     }

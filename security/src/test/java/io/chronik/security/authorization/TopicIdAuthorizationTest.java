@@ -2,6 +2,8 @@ package io.chronik.security.authorization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
@@ -128,7 +130,7 @@ class TopicIdAuthorizationTest {
             time.lane(),
             FetchMeter.NONE,
             1 << 20,
-            authorizer);
+            authorizer, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
 
     @BeforeEach
     void createTopics() {

@@ -40,28 +40,6 @@ public final class FetchHandler implements ApiHandler {
     private final int maxBytes;
     private final ReadAuthorizer rights;
 
-    /// Without a memory limit for fetch sessions.
-    public FetchHandler(
-            PartitionLookup lookup,
-            ReadReplicas replicas,
-            LeaderHints leaders,
-            RandomGenerator random,
-            Lane timers,
-            FetchMeter meter,
-            int maxBytes,
-            ReadAuthorizer rights) {
-        this(
-                lookup,
-                replicas,
-                leaders,
-                random,
-                timers,
-                meter,
-                maxBytes,
-                rights,
-                MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
-    }
-
     /// `timers`: a lane of its own, for the ends of waits. `maxBytes`: the node's bound on a response
     /// (fetch.max.bytes). `sessionMemory` counts and limits the fetch sessions.
     public FetchHandler(

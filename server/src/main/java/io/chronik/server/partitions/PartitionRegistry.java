@@ -60,19 +60,6 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private final OfflineReplicas givenUp;
     private final DeletedTopicNames formerTopics = new DeletedTopicNames();
 
-    /// Without memory limits.
-    public PartitionRegistry(
-            int nodeId,
-            LogStore store,
-            Function<String, Lane> lanes,
-            Executor workers,
-            WallClock wallClock,
-            TopicSettingsSource settings,
-            PartitionPeers peers,
-            long maxLagMs) {
-        this(nodeId, store, lanes, workers, wallClock, settings, peers, maxLagMs, MemoryPool::unlimited);
-    }
-
     /// `lanes` makes a lane by its name; `workers` may block on the disk. `maxLagMs`: `replica.lag.time.max.ms`.
     /// `memory` has the pools that count and limit the producers and the indexes of all replicas.
     public PartitionRegistry(

@@ -34,11 +34,6 @@ public final class ReplicationThrottle {
         this.meter = meter;
     }
 
-    /// Nothing is held.
-    static ReplicationThrottle none() {
-        return new ReplicationThrottle(_ -> {});
-    }
-
     void list(Map<Uuid, Partitions> topics) {
         listed = Map.copyOf(topics);
     }

@@ -3,6 +3,7 @@ package io.chronik.server.coordinator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.server.partitions.NoPeers;
 import io.chronik.coordinators.ElectionListener;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
@@ -84,7 +85,7 @@ class CoordinatorElectionsTest {
                 System::currentTimeMillis,
                 store.openOrCreate(id, LogSettings.defaults(), 0),
                 store.syncer(),
-                PartitionPeers.NONE,
+                new NoPeers(),
                 1,
                 10_000,
                 0);

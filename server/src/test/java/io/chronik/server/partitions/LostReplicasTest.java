@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.base.MemoryPool;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
@@ -83,8 +84,8 @@ class LostReplicasTest {
                             return 1;
                         }
                     },
-                    PartitionPeers.NONE,
-                    10_000);
+                    new NoPeers(),
+                    10_000, MemoryPool::unlimited);
         }
 
         @Override

@@ -3,6 +3,8 @@ package io.chronik.server.replica;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
@@ -76,7 +78,7 @@ class LeastBytesTest {
                 node.time.strand(),
                 new SilentMeter(),
                 ENOUGH,
-                ReadAuthorizer.ALL);
+                ReadAuthorizer.ALL, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
         FetchRequestData data = new FetchRequestData()
                 .setMaxWaitMs(500)
                 .setMinBytes(minBytes)

@@ -87,7 +87,7 @@ final class ReplicaCluster implements AutoCloseable {
                     settings,
                     proposals,
                     ReplicationMeter.NONE,
-                    ReplicationThrottle.none());
+                    new ReplicationThrottle(_ -> {}));
             network.serve(
                     id,
                     new ReplicaFetchHandler(
@@ -96,7 +96,7 @@ final class ReplicaCluster implements AutoCloseable {
                             strands::lane,
                             new Random(id),
                             maxLagMs,
-                            ReplicationThrottle.none()));
+                            new ReplicationThrottle(_ -> {})));
         }
 
         private PartitionLookup.Found find(Uuid topic, int partition) {

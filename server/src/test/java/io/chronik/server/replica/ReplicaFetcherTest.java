@@ -38,7 +38,7 @@ class ReplicaFetcherTest {
     private OneNode node;
     private ReplicaFetcher fetcher;
     private final Leader leader = new Leader();
-    private final ReplicationThrottle throttle = ReplicationThrottle.none();
+    private final ReplicationThrottle throttle = new ReplicationThrottle(_ -> {});
 
     @BeforeEach
     void open() {

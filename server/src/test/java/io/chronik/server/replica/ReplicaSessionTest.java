@@ -43,7 +43,7 @@ class ReplicaSessionTest {
     private VirtualTime.Strand sessionLane;
     private ReplicaFetchHandler handler;
     private ClusterImage image = ClusterImage.EMPTY;
-    private final ReplicationThrottle throttle = ReplicationThrottle.none();
+    private final ReplicationThrottle throttle = new ReplicationThrottle(_ -> {});
     private final RecordedConnection connection = new RecordedConnection();
     private int sessionId;
     private int sessionEpoch;

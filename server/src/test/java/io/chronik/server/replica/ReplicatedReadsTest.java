@@ -2,6 +2,8 @@ package io.chronik.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -106,7 +108,7 @@ class ReplicatedReadsTest {
                 node.time.strand(),
                 new SilentMeter(),
                 1 << 20,
-                ReadAuthorizer.ALL);
+                ReadAuthorizer.ALL, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
         FetchTopic topic = new FetchTopic()
                 .setTopic(version < 13 ? "topic" : "")
                 .setTopicId(version < 13 ? Uuid.ZERO_UUID : node.topicId)

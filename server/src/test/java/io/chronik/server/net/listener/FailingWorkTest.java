@@ -2,6 +2,8 @@ package io.chronik.server.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
 import io.chronik.base.Lane;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
@@ -245,7 +247,7 @@ class FailingWorkTest {
                         new DirectLane(),
                         new SilentMeter(),
                         1 << 20,
-                        ReadAuthorizer.ALL));
+                        ReadAuthorizer.ALL, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS)));
         return apis.build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0));
     }
 
