@@ -12,7 +12,7 @@ public record IsrProposal(long proposalId, int leaderEpoch, int partitionEpoch, 
     /// `nodeEpoch`: of the process that was seen to fetch (KIP-841); -1 when it has not been seen.
     public record Member(int replica, long nodeEpoch) {}
 
-    List<Integer> replicas() {
+    public List<Integer> replicas() {
         return isr.stream().map(Member::replica).toList();
     }
 }

@@ -37,7 +37,7 @@ public final class IsrProposals {
     private static final int PAUSE_MS = 100;
 
     /// `inSync`: how many were, when this was proposed.
-    private record Pending(Partition partition, IsrProposal proposal, int inSync) {}
+    private record Pending(Partition partition, IsrProposal proposal, List<Integer> isr) {}
 
     private final int self;
     private final LongSupplier nodeEpoch;
@@ -63,9 +63,9 @@ public final class IsrProposals {
 
     /// Any thread. Answered on the partition's lane, once.
     public void propose(Partition partition, IsrProposal proposal) {
-        int inSync = partition.view().assignment().isr().size();
+        List<Integer> isr = partition.view().assignment().isr();
         lane.execute(() -> {
-            queue.add(new Pending(partition, proposal, inSync));
+            queue.add(new Pending(partition, proposal, isr));
             gather();
         });
     }
@@ -151,9 +151,7 @@ public final class IsrProposals {
     private void onAnswer(Pending asked, AlterPartitionResponseData.PartitionData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (error == Errors.NONE) {
-            int proposed = asked.proposal.isr().size();
-            if (proposed < asked.inSync) meter.onIsrShrunk();
-            if (proposed > asked.inSync) meter.onIsrExpanded();
+            report(asked);
             tell(asked, new IsrProposalResult.Committed(answer.partitionEpoch()));
             return;
         }
@@ -164,6 +162,20 @@ public final class IsrProposals {
                 .addKeyValue("error", error)
                 .log("the controller did not take a proposed in-sync set");
         tellLater(asked, isCertain(error) ? new IsrProposalResult.Rejected(error) : new IsrProposalResult.Unknown());
+    }
+
+    /// A leader removes a follower only for lagging. The controller logs the other causes of a smaller ISR.
+    private void report(Pending committed) {
+        List<Integer> newIsr = committed.proposal.replicas();
+        if (newIsr.size() < committed.isr.size()) meter.onIsrShrunk();
+        if (newIsr.size() > committed.isr.size()) meter.onIsrExpanded();
+        List<Integer> removed = committed.isr.stream().filter(replica -> !newIsr.contains(replica)).toList();
+        if (removed.isEmpty()) return;
+        LOG.atInfo()
+                .addKeyValue("partition", committed.partition.id())
+                .addKeyValue("removed", removed)
+                .addKeyValue("isr", newIsr)
+                .log("ISR shrank: a follower did not catch up within replica.lag.time.max.ms");
     }
 
     /// The channel may have sent a request twice, and then the answer is to the second. Where the epochs do not fit,

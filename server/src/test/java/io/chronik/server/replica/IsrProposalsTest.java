@@ -139,25 +139,71 @@ class IsrProposalsTest {
         assertThat(partition.view().highWatermark()).isEqualTo(2);
     }
 
-    /// When a node goes, that is as many refusals as there are partitions, again and again.
+    /// When a node is fenced, every partition's proposal is rejected, repeatedly.
     @Test
-    void refusalsDoNotFillTheLog() {
+    void rejectionsAndExpansionsDoNotFillTheLog() {
         // Given
-        ListAppender<ILoggingEvent> lines = new ListAppender<>();
-        lines.start();
-        Logger log = (Logger) LoggerFactory.getLogger(IsrProposals.class);
-        log.addAppender(lines);
         expanding(0);
         node.time.advance(2);
+        expanding(1);
+
         // When
-        controller.answer(0, Errors.INELIGIBLE_REPLICA);
-        node.time.advance(100);
-        log.detachAppender(lines);
+        List<ILoggingEvent> lines = loggedAtInfoOrAbove(() -> {
+            controller.answer(0, Errors.INELIGIBLE_REPLICA);
+            node.time.advance(100);
+            controller.answer(1, Errors.NONE);
+            node.time.advance(100);
+        });
+
         // Then
-        assertThat(lines.list)
-                .filteredOn(line -> line.getLevel().isGreaterOrEqual(Level.INFO))
-                .filteredOn(line -> line.getMessage().contains("did not take"))
-                .isEmpty();
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
+    void theLogNamesAFollowerThatLeavesTheIsrForLagging() {
+        // Given
+        Partition partition = node.leader(0, 1);
+        node.time.advance(OneNode.MAX_LAG_MS + 1);
+        partition.lane().execute(partition::checkIsr);
+        proposals.propose(partition, node.proposals.getLast());
+        node.time.advance(2);
+
+        // When
+        List<ILoggingEvent> lines = loggedAtInfoOrAbove(() -> {
+            controller.answer(0, Errors.NONE);
+            node.time.advance(100);
+        });
+
+        // Then
+        assertThat(lines).singleElement().satisfies(line -> {
+            assertThat(line.getMessage()).contains("ISR shrank", "replica.lag.time.max.ms");
+            assertThat(line.getKeyValuePairs())
+                    .map(pair -> pair.key + "=" + pair.value)
+                    .containsExactly("partition=" + partition.id(), "removed=[2]", "isr=[1]");
+        });
+    }
+
+    private static List<ILoggingEvent> loggedAtInfoOrAbove(Runnable action) {
+        Thread testThread = Thread.currentThread();
+        ListAppender<ILoggingEvent> lines = new ListAppender<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                // Other tests may use the same logger at the same time.
+                if (Thread.currentThread().equals(testThread)) super.append(line);
+            }
+        };
+        lines.start();
+        Logger log = (Logger) LoggerFactory.getLogger(IsrProposals.class);
+        Level before = log.getLevel();
+        log.setLevel(Level.INFO);
+        log.addAppender(lines);
+        try {
+            action.run();
+        } finally {
+            log.detachAppender(lines);
+            log.setLevel(before);
+        }
+        return lines.list;
     }
 
     @Test
