@@ -1,6 +1,6 @@
 package io.chronik.base;
 
-/// How far apart two spellings are.
+/// The edit distance between two strings, for "did you mean" suggestions.
 public final class EditDistance {
     private EditDistance() {}
 

@@ -2,12 +2,12 @@ package io.chronik.base;
 
 import java.util.Locale;
 
-/// Checks of what must not happen. They stay on in production: a broken one ends the owner or the process, because
-/// going on would spread the damage.
+/// Checks for conditions that must always hold. They stay enabled in production. A violation stops the component or
+/// the process, because continuing would spread the damage.
 public final class Invariant {
     private Invariant() {}
 
-    /// A broken invariant. Not caught for control flow.
+    /// A violated invariant. Never caught for control flow.
     public static final class Violation extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,7 @@ public final class Invariant {
         if (!holds) throw new Violation(what);
     }
 
-    /// As above; `format` and the numbers are only put together when the check fails.
+    /// Like [#check(boolean, String)], but formats the message only if the check fails.
     public static void check(boolean holds, String format, long a, long b) {
         if (!holds) throw new Violation(String.format(Locale.ROOT, format, a, b));
     }

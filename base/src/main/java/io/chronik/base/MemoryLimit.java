@@ -3,8 +3,9 @@ package io.chronik.base;
 import java.math.BigDecimal;
 import java.util.Locale;
 
-/// How much heap one kind of state may take: `percent` of `heapBytes`, the heap of node `nodeId`, which is the smallest
-/// in the cluster. Only the fraction `share` of that is available where the rest is kept free for a failover.
+/// How much heap one kind of state may take: `percent` of `heapBytes`, the heap of node `nodeId`, which is the
+/// smallest in the cluster. Only the fraction `share` of that is available where the rest is kept free for a
+/// failover.
 public record MemoryLimit(MemoryKind kind, double percent, long heapBytes, int nodeId, double share) {
     /// Existing objects may grow beyond the limit by this fraction of it, so that they keep working at the limit.
     public static final double RESERVE = 0.25;

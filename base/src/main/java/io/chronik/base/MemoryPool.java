@@ -4,9 +4,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
-/// The estimated heap that one kind of state takes on this node, and its limit. The owners of the state report every
-/// change, whatever the limit: replicated and recovered state is counted too. They ask before they let a client add to
-/// it. Any thread; owners that ask at the same moment may exceed the limit by one request each.
+/// The estimated heap that one kind of state takes on this node, and its limit. The owners of the state report
+/// every change, whatever the limit: replicated and recovered state is counted too. They ask before they let a
+/// client add to it. Any thread; owners that ask at the same moment may exceed the limit by one request each.
 public final class MemoryPool {
     private final BiConsumer<MemoryKind, String> onRejected;
     private final AtomicLong usedBytes = new AtomicLong();

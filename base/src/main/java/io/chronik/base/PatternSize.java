@@ -1,12 +1,14 @@
 package io.chronik.base;
 
-/// How large a program RE2/J makes of a client's pattern, without making it: `((a{1000}){1000}){1000}` is
-/// short, and would take all memory of the node. Every element counts one, and a counted repetition multiplies what it
-/// repeats; what is not understood counts as literal text, so the answer is rather too large.
+/// Estimates the size of the program that RE2/J would compile from a client's regular expression, without compiling
+/// it. `((a{1000}){1000}){1000}` is short, but would use all of the node's memory. Each element counts as one, and
+/// a counted repetition multiplies what it repeats. Unknown syntax counts as literal text, so the estimate errs on
+/// the high side.
 public final class PatternSize {
-    /// What repetitions may add to the pattern's own length: enough for any name of a topic, and a match stays short.
+    /// How much repetitions may add to the pattern's length. It is enough for any topic name, and keeps matching
+    /// fast.
     private static final long REPEATED = 1_000;
-    /// Deeper ones exhaust the stack of who reads them.
+    /// Deeper nesting would overflow the parser's stack.
     private static final int MAX_DEPTH = 200;
 
     private final String pattern;
@@ -20,7 +22,7 @@ public final class PatternSize {
         return new PatternSize(pattern).alternatives(0) > pattern.length() + REPEATED;
     }
 
-    /// Up to the `)` that belongs to this depth, or the end.
+    /// The size up to the `)` that closes this depth, or to the end of the pattern.
     private long alternatives(int depth) {
         if (depth > MAX_DEPTH) return Integer.MAX_VALUE;
         long size = 0;
@@ -45,7 +47,8 @@ public final class PatternSize {
         return size;
     }
 
-    /// How often `{n}`, `{n,}` or `{n,m}` repeats at most, behind the brace; 0 when it is literal text.
+    /// Parses `{n}`, `{n,}` or `{n,m}` after the opening brace and returns the repeat count, or 0 if it is literal
+    /// text.
     private long repetition() {
         int end = pattern.indexOf('}', at);
         if (end < 0 || end - at > 9) return 0;
@@ -60,7 +63,7 @@ public final class PatternSize {
         return !text.isEmpty() && text.chars().allMatch(digit -> digit >= '0' && digit <= '9');
     }
 
-    /// `[...]`, where a first `]` is a member, and `[:alpha:]` may stand inside.
+    /// Skips `[...]`, in which a leading `]` is a member and `[:alpha:]` can occur.
     private long skipClass() {
         if (pattern.startsWith("^", at)) at++;
         if (pattern.startsWith("]", at)) at++;
@@ -72,7 +75,8 @@ public final class PatternSize {
         return 1;
     }
 
-    /// `\d`, `\x{10FFFF}`, `\p{Greek}`, and the literal text of `\Q...\E`.
+    /// Skips an escape such as `\d`, `\x{10FFFF}` or `\p{Greek}`, or the literal text of `\Q...\E`, and returns its
+    /// size.
     private int skipEscape() {
         char escaped = at < pattern.length() ? pattern.charAt(at++) : '\\';
         if (escaped == 'Q') {

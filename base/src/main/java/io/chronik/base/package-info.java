@@ -1,5 +1,8 @@
-/// What every owner stands on: a [Lane][io.chronik.base.Lane] to run on, invariants that stay on in production.
-/// No threads, sockets, files, system clock or randomness in here.
+/// The few types that every module shares. They use no threads, sockets, files, system clock or randomness.
+///
+/// Start reading at [Lane], the serial executor on which each stateful component runs. [Invariant] is an assertion
+/// that stays enabled in production. [MemoryPool] counts one [MemoryKind] of client-created state against its
+/// limit.
 @NullMarked
 package io.chronik.base;
 

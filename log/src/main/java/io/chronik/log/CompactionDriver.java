@@ -19,30 +19,35 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The compactions of one log, one at a time, each of what has come since the one before. On the owner's lane, but for
-/// the work itself.
+/// Prepares and applies the compactions of one log, one at a time. Owned by the log's lane; only [Compaction#run]
+/// is called on a background thread.
+///
+/// A compaction covers only sealed segments that are fsynced and below the last stable offset, so their records and
+/// transaction outcomes are final. While it runs, retention or a truncation may still remove one of them.
+/// [#complete] therefore checks that the sources are still the first segments of the log, and discards the result
+/// otherwise. A damaged log is not compacted. [CompactionSwap] makes the replacement crash-safe.
 final class CompactionDriver {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionDriver.class);
 
-    private final LogContext home;
+    private final LogContext context;
     private final LogSegments segments;
     private final SyncProgress synced;
     private final CheckpointSchedule checkpoints;
     private final Runnable publish;
     private @Nullable SegmentCompaction running;
 
-    /// Below it the log has been compacted.
+    /// The log has been compacted below this offset.
     private long cleanEndOffset;
 
-    /// `publish` shows the log's segments to its readers.
+    /// `publish` makes the log's current segments visible to readers.
     CompactionDriver(
-            LogContext home,
+            LogContext context,
             LogSegments segments,
             SyncProgress synced,
             CheckpointSchedule checkpoints,
             Runnable publish,
             long cleanEndOffset) {
-        this.home = home;
+        this.context = context;
         this.segments = segments;
         this.synced = synced;
         this.checkpoints = checkpoints;
@@ -54,29 +59,32 @@ final class CompactionDriver {
         return cleanEndOffset;
     }
 
-    /// Of what is complete, synced and below `stableEnd`, when that is enough.
+    /// Prepares a compaction of the sealed, fsynced segments below `lastStableOffset`, if one is due.
     Optional<Compaction> prepare(
-            LogSettings settings, long stableEnd, LogView log, ProducerStates producers, long nowMs) {
+            LogSettings settings, long lastStableOffset, LogView log, ProducerStates producers, long nowMs) {
         if (!settings.compaction().enabled() || running != null) return Optional.empty();
-        if (!home.damage().ranges().isEmpty()) return Optional.empty();
+        if (!context.damage().ranges().isEmpty()) return Optional.empty();
         segments.rollWhenOld(settings, nowMs);
-        CompactionPolicy rule = new CompactionPolicy(
-                settings, Math.min(stableEnd, synced.endOffset()), Math.max(cleanEndOffset, log.startOffset()), nowMs);
-        List<Segment> cleanable = rule.cleanable(segments.complete());
-        if (!rule.isDue(cleanable)) return Optional.empty();
-        running = new SegmentCompaction(home.files(), log, cleanable, rule, producers.lastOffsets());
+        CompactionPolicy policy = new CompactionPolicy(
+                settings,
+                Math.min(lastStableOffset, synced.endOffset()),
+                Math.max(cleanEndOffset, log.startOffset()),
+                nowMs);
+        List<Segment> cleanable = policy.cleanable(segments.complete());
+        if (!policy.isDue(cleanable)) return Optional.empty();
+        running = new SegmentCompaction(context.files(), log, cleanable, policy, producers.lastOffsets());
         return Optional.of(running);
     }
 
-    /// Returns the bytes saved. Nothing is replaced when the work failed, nor when its segments or the log are not what
-    /// they were. `epochs` are the log's.
+    /// Applies a finished compaction and returns the bytes saved. Changes nothing if the compaction failed, its
+    /// source segments have changed, or the log has failed. `epochs` are the log's leader epochs.
     long complete(Compaction done, boolean logIsIntact, LeaderEpochHistory epochs) throws IOException {
         Invariant.check(done == running, "not the compaction that was prepared");
         SegmentCompaction finished = (SegmentCompaction) done;
         running = null;
         Optional<CompactionSwap> swap = finished.result();
         if (swap.isEmpty() || !logIsIntact || !segments.beginWith(finished.sources())) {
-            home.services().background().execute(finished::discard);
+            context.services().background().execute(finished::discard);
             return 0;
         }
         return replace(finished.sources(), swap.get(), epochs);
@@ -88,13 +96,13 @@ final class CompactionDriver {
         List<Path> old = segments.replace(sources, swap);
         cleanEndOffset = swap.cleanEndOffset();
         publish.run();
-        // The checkpoint must know the new segments before the list of the swap goes.
-        swap.finish(home.files(), Optional.empty(), Optional.of(epochs.before(swap.sourcesEndOffset())));
+        // Writes a checkpoint with the new segments before it deletes the swap file.
+        swap.finish(context.files(), Optional.empty(), Optional.of(epochs.before(swap.sourcesEndOffset())));
         checkpoints.onSwapped(swap.sourcesEndOffset());
         segments.deleteReplaced(sources, old);
         long saved = LogSegments.sizeOf(sources) - swap.sizeBytes();
         LOG.atInfo()
-                .addKeyValue("partition", home.id())
+                .addKeyValue("partition", context.id())
                 .addKeyValue("segments", sources.size())
                 .addKeyValue("savedBytes", saved)
                 .addKeyValue("cleanEndOffset", cleanEndOffset)
@@ -102,11 +110,11 @@ final class CompactionDriver {
         return saved;
     }
 
-    void onCut(long endOffset) {
+    void onTruncated(long endOffset) {
         cleanEndOffset = Math.min(cleanEndOffset, endOffset);
     }
 
-    /// The log is empty and begins at `offset`.
+    /// The log is empty and starts at `offset`.
     void restartAt(long offset) {
         cleanEndOffset = offset;
     }

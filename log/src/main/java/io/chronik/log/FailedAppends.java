@@ -10,40 +10,40 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What appends that the disk refused may have left behind the last batch of a log. It goes before anything else is
-/// appended, so that a log takes records again as soon as its disk does, whatever the error was: a full disk or quota,
-/// one that was mounted read-only for a while, no descriptors left. Owned by the log's owner.
+/// Removes the partial data that a failed write may have left after a log's last batch. This happens before the
+/// next append, so a log accepts records again as soon as the disk does, whatever the error was: a full disk or
+/// quota, a temporary read-only mount, or too many open files. Owned by the log's lane.
 final class FailedAppends {
     private static final Logger LOG = LoggerFactory.getLogger(FailedAppends.class);
 
-    private final LogContext home;
+    private final LogContext context;
     private boolean leftBytes;
-    private boolean refusing;
+    private boolean failing;
 
-    FailedAppends(LogContext home) {
-        this.home = home;
+    FailedAppends(LogContext context) {
+        this.context = context;
     }
 
-    /// Some bytes may be in the file of `last`. They go at once, since the log may be closed next; when that fails, the
-    /// next append tries again.
+    /// The file of `last` may now end with a partial write. It is truncated immediately, because the log may be
+    /// closed next. If that fails too, the next append retries.
     void onWriteFailed(Segment last, IOException cause) {
         leftBytes = true;
         try {
             removeRest(last);
         } catch (IOException e) {
-            home.services().tellOfFailedSync(e);
+            context.services().reportFsyncFailure(e);
             cause.addSuppressed(e);
         }
     }
 
-    /// `last` ends with its last batch, on the disk too, when this returns.
+    /// Durably truncates `last` to the end of its last batch, if a failed write may have left bytes there.
     void removeRest(@Nullable Segment last) throws IOException {
         if (!leftBytes) return;
         if (last != null) {
             DiskFile file = last.file().acquire();
             try {
                 file.truncate(last.sizeBytes());
-                last.file().sync(home.services().failure());
+                last.file().sync(context.services().failure());
             } finally {
                 last.file().release();
             }
@@ -51,24 +51,24 @@ final class FailedAppends {
         leftBytes = false;
     }
 
-    /// Said once for all that fail in a row: clients try again and again.
-    LogFailure refused(long endOffset, IOException cause) {
-        LogFailure refused = LogFailure.of("append to " + home.id() + " failed", cause);
-        (refusing ? LOG.atDebug() : LOG.atError())
-                .addKeyValue("partition", home.id())
+    /// Logs only the first of consecutive failures as an error, because clients keep retrying.
+    LogFailure onFailed(long endOffset, IOException cause) {
+        LogFailure failure = LogFailure.of("append to " + context.id() + " failed", cause);
+        (failing ? LOG.atDebug() : LOG.atError())
+                .addKeyValue("partition", context.id())
                 .addKeyValue("offset", endOffset)
-                .addKeyValue("diskFull", refused.diskFull())
+                .addKeyValue("diskFull", failure.diskFull())
                 .addKeyValue("cause", cause.getMessage())
                 .log("append failed");
-        refusing = true;
-        return refused;
+        failing = true;
+        return failure;
     }
 
     void onWritten(ByteBuffer batches) {
-        if (!refusing) return;
-        refusing = false;
+        if (!failing) return;
+        failing = false;
         LOG.atInfo()
-                .addKeyValue("partition", home.id())
+                .addKeyValue("partition", context.id())
                 .addKeyValue("endOffset", BatchHeader.lastOffset(batches, BatchHeader.lastBatch(batches)) + 1)
                 .log("appends succeed again");
     }

@@ -40,7 +40,7 @@ import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A log directory on a [Disk].
+/// A [LogStore] on a [Disk]. It creates the services that the directory's logs share.
 ///
 ///     <dataDir>/lock                     held by the process that uses it
 ///     <dataDir>/directory.metadata       its identity
@@ -99,18 +99,18 @@ public final class FileLogStore implements LogStore {
                 failure,
                 listener::onSyncFailed);
         boolean foundDurable = startedClean || recoverFiles(journal);
-        DiskSpace room = DiskSpace.of(disk, dataDir);
+        DiskSpace space = DiskSpace.of(disk, dataDir);
         DirectTails tails = new DirectTails(
                 disk,
                 dataDir,
-                room,
+                space,
                 TailLimits.of(options.tailBytes()),
                 threads.background("log-tails"),
                 failure,
                 listener::onSyncFailed);
         this.services = new LogServices(
                 disk,
-                room,
+                space,
                 new OpenFiles(disk, options.maxOpenFiles(), sweep -> background.after(options.idleFileMs(), sweep)),
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, partitions),
@@ -138,9 +138,9 @@ public final class FileLogStore implements LogStore {
         removeDeleted(partitions);
     }
 
-    /// Takes the directory for this process, creating it when it is missing. Throws [LogFailure] when another
-    /// process uses it or it cannot be written; then nothing in it has been changed. `listener` is called on the
-    /// syncer's threads.
+    /// Locks the directory for this process, and creates it if it is missing. Throws [LogFailure], without having
+    /// changed anything, if another process uses it or it is not writable. `listener` is called on the syncer's
+    /// threads.
     public static FileLogStore open(Disk disk, Path dataDir, LogStoreOptions options, DiskSyncer.Listener listener) {
         return open(
                 disk,
@@ -151,7 +151,8 @@ public final class FileLogStore implements LogStore {
                 () -> ThreadLocalRandom.current().nextLong());
     }
 
-    /// The same on `threads`. `sessionIds` gives numbers that no other start has had, for the commit journal.
+    /// Opens the directory with the given threads. `sessionIds` returns numbers for the commit journal that no
+    /// other process start has used.
     public static FileLogStore open(
             Disk disk,
             Path dataDir,
@@ -168,8 +169,9 @@ public final class FileLogStore implements LogStore {
         }
     }
 
-    /// After a crash: what was journaled goes into the files, and what a killed process left in the page cache is made
-    /// durable, with one call for all logs where there is one. False when that is left to each log's recovery.
+    /// After a crash, replays the commit journal and makes what the dead process left in the page cache durable
+    /// with one `syncfs`. Returns false if there is no `syncfs`, in which case each log's recovery fsyncs its own
+    /// files.
     private boolean recoverFiles(CommitJournal journal) throws IOException {
         Path partitions = dataDir.resolve(PARTITIONS);
         boolean empty = disk.list(partitions).isEmpty();
@@ -266,7 +268,10 @@ public final class FileLogStore implements LogStore {
                 }
             }
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("directory", quarantine).setCause(e).log("quarantine not cleaned");
+            LOG.atWarn()
+                    .addKeyValue("directory", quarantine)
+                    .setCause(e)
+                    .log("could not delete old partitions from quarantine");
         }
     }
 
@@ -287,7 +292,7 @@ public final class FileLogStore implements LogStore {
         try {
             highWatermarks.forget(id.topicId(), id.partition());
         } catch (IOException e) {
-            throw LogFailure.of("forgetting the high watermark of " + id, e);
+            throw LogFailure.of("removing the high watermark of " + id, e);
         }
     }
 
@@ -316,7 +321,10 @@ public final class FileLogStore implements LogStore {
         try {
             highWatermarks.write();
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("directory", dataDir).setCause(e).log("high watermarks not written");
+            LOG.atWarn()
+                    .addKeyValue("directory", dataDir)
+                    .setCause(e)
+                    .log("could not write the high watermark checkpoint");
         }
     }
 
@@ -324,7 +332,7 @@ public final class FileLogStore implements LogStore {
         try {
             PartitionDirectory.deleteTree(disk, directory);
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("directory", directory).setCause(e).log("directory not deleted");
+            LOG.atWarn().addKeyValue("directory", directory).setCause(e).log("could not delete a directory");
         }
     }
 
@@ -364,7 +372,10 @@ public final class FileLogStore implements LogStore {
             if (services.failure().get() == null && open.isEmpty()) writeCleanMarker();
             lock.close();
         } catch (Exception e) {
-            LOG.atWarn().addKeyValue("directory", dataDir).setCause(e).log("log directory not closed cleanly");
+            LOG.atWarn()
+                    .addKeyValue("directory", dataDir)
+                    .setCause(e)
+                    .log("could not close the data directory cleanly; the next start runs recovery");
         }
     }
 

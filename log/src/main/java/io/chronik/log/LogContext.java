@@ -10,8 +10,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where one log lives: its directory, what is known of its files, and what it shares with the other logs. All parts of
-/// a log have the same one.
+/// The context that all parts of one log share: its own files, and the services of its data directory.
 record LogContext(LogServices services, LogFiles files) {
     private static final Logger LOG = LoggerFactory.getLogger(LogContext.class);
 
@@ -39,13 +38,12 @@ record LogContext(LogServices services, LogFiles files) {
         return files.damage();
     }
 
-    /// Runs `work` where no event waits for it. The log can do without it: when it fails, `otherwise` is all that is
-    /// said.
+    /// Runs optional `work` in the background. If it fails, `otherwise` is logged as a warning.
     void later(String otherwise, Work work) {
         services.background().execute(() -> attempt(otherwise, work));
     }
 
-    /// The same at once.
+    /// Like [#later], but on the calling thread.
     void attempt(String otherwise, Work work) {
         try {
             work.run();

@@ -6,7 +6,7 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// Where a log begins and ends, and where its leader epochs begin in it (KIP-101). On the owner's lane.
+/// The start offset, end offset and leader epochs (KIP-101) of a log. Owned by the log's lane.
 final class LogExtent {
     private final OffsetCheckpoints files;
     private long startOffset;
@@ -20,12 +20,12 @@ final class LogExtent {
         this.epochs = epochs;
     }
 
-    /// The first offset that may be read.
+    /// The log start offset.
     long start() {
         return startOffset;
     }
 
-    /// Exclusive.
+    /// The log end offset (exclusive).
     long end() {
         return endOffset;
     }
@@ -38,26 +38,26 @@ final class LogExtent {
         epochs = epochs.begin(leaderEpoch, endOffset);
     }
 
-    /// An epoch that began here without a record is not part of what another leader has.
+    /// Drops a leader epoch that started here but has no records, since the new leader's log does not have it.
     void forgetEmptyEpoch() {
         epochs = epochs.before(endOffset);
     }
 
-    /// The batch at `at` is the last one now.
+    /// The batch at `at` has been appended.
     void onAppended(ByteBuffer buffer, int at) {
         epochs = epochs.begin(BatchHeader.leaderEpoch(buffer, at), BatchHeader.baseOffset(buffer, at));
         endOffset = BatchHeader.lastOffset(buffer, at) + 1;
     }
 
-    /// Durable when it returns.
+    /// Moves the log start offset. Durable when it returns.
     void startAt(long newStartOffset) throws IOException {
         files.writeStartOffset(newStartOffset);
         startOffset = newStartOffset;
         epochs = epochs.from(newStartOffset);
     }
 
-    /// All from `newEndOffset` on is gone.
-    void onCut(long newEndOffset) throws IOException {
+    /// The log has been truncated to `newEndOffset`.
+    void onTruncated(long newEndOffset) throws IOException {
         endOffset = newEndOffset;
         epochs = epochs.before(newEndOffset);
         if (startOffset <= newEndOffset) return;
@@ -65,7 +65,7 @@ final class LogExtent {
         startOffset = newEndOffset;
     }
 
-    /// There is nothing, and the next batch gets `offset`.
+    /// The log is empty, and the next batch gets `offset`.
     void restartAt(long offset) {
         startOffset = offset;
         endOffset = offset;

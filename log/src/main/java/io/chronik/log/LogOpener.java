@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// Puts the parts of one log together.
+/// Recovers one log and assembles its parts.
 final class LogOpener {
     private LogOpener() {}
 

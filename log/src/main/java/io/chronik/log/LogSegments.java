@@ -20,35 +20,35 @@ import java.util.List;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// The segments of one log, and their files. Only the last one grows; when it is complete the next append begins
-/// another. On the owner's lane; files are deleted in the background.
+/// The segments of one log. Only the last one, the active segment, grows. After it is rolled, the next append
+/// creates a new one. Owned by the log's lane, except that retention and compaction delete files in the background.
 final class LogSegments {
 
-    private final LogContext home;
+    private final LogContext context;
     private final SegmentIndexes indexes;
     private final FailedAppends failedAppends;
     private final UnsyncedFiles unsynced = new UnsyncedFiles();
     private final PageCachePolicy caching;
     private final Runnable onRolled;
 
-    /// Ascending, immutable; replaced when one is added or removed.
+    /// Sorted by base offset. Immutable, so readers can share it; replaced on every change.
     private List<Segment> all;
 
-    /// The last one is complete.
+    /// Whether the last segment has been rolled, so that there is no active segment.
     private boolean rolled;
 
-    /// The size of all but the last.
+    /// The total size of all segments but the last.
     private long sealedBytes;
 
-    /// Counts what takes segments away or replaces them: truncations, compactions, retention.
+    /// Incremented whenever truncation, compaction or retention removes or replaces segments.
     private long layout;
 
-    /// `onRolled` is told when the last segment of `found` or a later one is complete.
-    LogSegments(LogContext home, List<Segment> found, boolean rolled, Runnable onRolled) {
-        this.home = home;
-        this.indexes = home.indexes();
-        this.failedAppends = new FailedAppends(home);
-        this.caching = new PageCachePolicy(home);
+    /// `onRolled` is called whenever a segment is rolled.
+    LogSegments(LogContext context, List<Segment> found, boolean rolled, Runnable onRolled) {
+        this.context = context;
+        this.indexes = context.indexes();
+        this.failedAppends = new FailedAppends(context);
+        this.caching = new PageCachePolicy(context);
         this.all = found;
         this.rolled = rolled;
         this.sealedBytes = sizeOfSealed();
@@ -68,17 +68,17 @@ final class LogSegments {
         return all.size() >= some.size() && all.subList(0, some.size()).equals(some);
     }
 
-    /// Whether the first was created less than `ageMs` ago.
+    /// Whether the first segment was created less than `ageMs` ago.
     boolean areYoungerThan(long ageMs, long nowMs) {
         return all.isEmpty() || nowMs - all.getFirst().createdMs() < ageMs;
     }
 
-    /// Those that never change any more.
+    /// The sealed segments, which never change.
     List<Segment> complete() {
         return rolled || all.isEmpty() ? all : all.subList(0, all.size() - 1);
     }
 
-    /// How far the last one has grown.
+    /// The current end of the last segment.
     LogState.Tail tail() {
         Segment last = last();
         return last == null
@@ -100,14 +100,15 @@ final class LogSegments {
         return sum;
     }
 
-    // ---- Growing ----
+    // ---- Appending ----
 
-    /// Writes whole batches, with their offsets, where the log ends (`endOffset`): into the segment that is returned,
-    /// which does not count them yet. Throws [LogFailure] when the disk refused; then nothing is left of them.
+    /// Writes complete batches, with assigned offsets, at the end of the log (`endOffset`). Returns the segment,
+    /// whose size and index the caller must then update. Throws `LogFailure` if the write fails; none of the
+    /// batches is then part of the log.
     Segment write(ByteBuffer batches, long endOffset, LogSettings settings, long nowMs) {
-        LogServices services = home.services();
+        LogServices services = context.services();
         try {
-            services.room().take(batches.remaining());
+            services.space().take(batches.remaining());
             failedAppends.removeRest(last());
             Segment segment = segmentFor(batches, endOffset, settings, nowMs);
             unsynced.add(segment);
@@ -115,8 +116,8 @@ final class LogSegments {
             failedAppends.onWritten(batches);
             return segment;
         } catch (IOException e) {
-            services.tellOfFailedSync(e);
-            throw failedAppends.refused(endOffset, e);
+            services.reportFsyncFailure(e);
+            throw failedAppends.onFailed(endOffset, e);
         }
     }
 
@@ -144,8 +145,8 @@ final class LogSegments {
     }
 
     private Segment add(long baseOffset, long nowMs) throws IOException {
-        home.directory().create();
-        SegmentFile file = home.files().segmentFile(baseOffset);
+        context.directory().create();
+        SegmentFile file = context.files().segmentFile(baseOffset);
         DiskFile created = file.create();
         try {
             if (created.size() > 0) created.truncate(0);
@@ -166,13 +167,13 @@ final class LogSegments {
         return all.isEmpty() ? 0 : sizeOf(all.subList(0, all.size() - 1));
     }
 
-    /// By the clock alone, without an append.
+    /// Rolls the active segment if it is too old, without waiting for an append.
     void rollWhenOld(LogSettings settings, long nowMs) {
         Segment last = last();
         if (last != null && !rolled && RollPolicy.rollsByAge(last, settings, nowMs)) roll();
     }
 
-    /// Completes the last segment. The next one is created by the next append.
+    /// Seals the active segment. The next append creates a new one.
     void roll() {
         endTail();
         Segment last = all.getLast();
@@ -189,12 +190,12 @@ final class LogSegments {
     private void writeIndexLater(Segment segment, SegmentIndex complete) {
         SegmentIndex.Seal seal = segment.indexSeal();
         if (seal == null) return;
-        home.later("index not written", () -> {
+        context.later("could not write an index; it is rebuilt when needed", () -> {
             if (!segment.isDeleted()) indexes.files().write(segment.baseOffset(), complete, seal);
         });
     }
 
-    /// What was synced need neither be open nor, when nobody reads it, in memory.
+    /// Releases the files that are now durable, and their cached pages if nobody reads them.
     void onSynced(LogSyncTask done, LogSettings settings, long nowMs) {
         unsynced.onSynced(done.endOffset());
         if (!done.segments().isEmpty())
@@ -202,15 +203,15 @@ final class LogSegments {
         caching.onSynced(done, settings, nowMs);
     }
 
-    /// The file of the last one has all of its batches, and nothing behind them.
+    /// Ends direct I/O on the last segment, so that its file has exactly its batches.
     void endTail() {
         Segment last = last();
-        if (last != null) home.services().tails().end(last.file());
+        if (last != null) context.services().tails().end(last.file());
     }
 
-    // ---- Losing segments ----
+    // ---- Removing segments ----
 
-    /// These are the log's from now on, and some others are not any more.
+    /// Replaces the list of segments after some were removed.
     private void keep(List<Segment> remaining) {
         all = List.copyOf(remaining);
         sealedBytes = sizeOfSealed();
@@ -218,22 +219,22 @@ final class LogSegments {
         unsynced.keepOnly(all);
     }
 
-    /// The oldest `count` are not part of the log any more. Their files stay until [#deleteLater].
+    /// Removes the oldest `count` segments from the log. Their files stay until [#deleteLater].
     void dropOldest(int count) {
         keep(all.subList(count, all.size()));
     }
 
-    /// Gives the disk some room at once, by what segments that go next do not need any more.
+    /// Frees a little disk space immediately by deleting the indexes of segments that are about to be deleted.
     void deleteIndexes(List<Segment> doomed) {
         for (Segment segment : doomed) {
-            home.attempt("index not deleted", () -> indexes.files().delete(segment.baseOffset()));
+            context.attempt("could not delete an index", () -> indexes.files().delete(segment.baseOffset()));
         }
     }
 
     void deleteLater(List<Segment> dropped) {
         for (Segment segment : dropped) {
             onDeleted(segment);
-            home.later("segment not deleted", () -> deleteFiles(segment));
+            context.later("could not delete a segment", () -> deleteFiles(segment));
         }
     }
 
@@ -244,42 +245,42 @@ final class LogSegments {
 
     private void deleteFiles(Segment segment) throws IOException {
         segment.file().onReplaced();
-        home.disk().delete(segment.file().path());
+        context.disk().delete(segment.file().path());
         segment.file().retire();
         indexes.files().delete(segment.baseOffset());
     }
 
-    /// Puts what `swap` has in the place of `sources`, the oldest ones. Returns the files that hold them now, for
+    /// Replaces `sources`, the oldest segments, with the outputs of `swap`. Returns the renamed source files for
     /// [#deleteReplaced].
     List<Path> replace(List<Segment> sources, CompactionSwap swap) throws IOException {
-        swap.decide(home.disk(), home.directory());
+        swap.decide(context.disk(), context.directory());
         for (Segment source : sources) {
             onDeleted(source);
             source.file().onReplaced();
         }
-        List<Path> old = swap.apply(home.disk(), home.directory());
+        List<Path> old = swap.apply(context.disk(), context.directory());
         List<Segment> next = new ArrayList<>();
-        for (Segment.Metadata facts : swap.outputs())
-            next.add(Segment.of(facts, home.files().segmentFile(facts.baseOffset())));
+        for (Segment.Metadata metadata : swap.outputs())
+            next.add(Segment.of(metadata, context.files().segmentFile(metadata.baseOffset())));
         next.addAll(all.subList(sources.size(), all.size()));
         keep(next);
         return old;
     }
 
     void deleteReplaced(List<Segment> sources, List<Path> files) {
-        home.later("replaced segment not deleted", () -> {
+        context.later("could not delete a segment that compaction replaced", () -> {
             for (Segment source : sources) source.file().retire();
-            for (Path file : files) home.disk().delete(file);
+            for (Path file : files) context.disk().delete(file);
         });
     }
 
-    /// Cuts everything at and above `newEndOffset`, and the whole batch that it is in; durable when it returns. Returns
-    /// where the log ends then.
-    long cut(long newEndOffset) throws IOException {
+    /// Removes everything at or above `newEndOffset`, including the whole batch that contains it. Durable when it
+    /// returns. Returns the resulting end offset.
+    long truncateTo(long newEndOffset) throws IOException {
         endTail();
         List<Segment> kept = new ArrayList<>(all);
         long endOffset = newEndOffset;
-        // The newest first: a crash must not leave a log that begins behind what was cut.
+        // Delete the newest first, so that a crash leaves a prefix of the log.
         while (!kept.isEmpty() && kept.getLast().baseOffset() >= newEndOffset) {
             Segment segment = kept.removeLast();
             onDeleted(segment);
@@ -289,7 +290,7 @@ final class LogSegments {
             kept.add(shortened(kept.removeLast(), newEndOffset));
             endOffset = kept.getLast().nextOffset();
         }
-        home.directory().sync();
+        context.directory().sync();
         keep(kept);
         Segment last = last();
         rolled = last != null && !last.isOpen();
@@ -300,17 +301,18 @@ final class LogSegments {
     private boolean reachesBeyond(Segment segment, long newEndOffset) {
         int size = segment.sizeBytes();
         return segment.nextOffset() > newEndOffset
-                || home.damage().cutPosition(segment.baseOffset(), newEndOffset, size) < size;
+                || context.damage().truncationPosition(segment.baseOffset(), newEndOffset, size) < size;
     }
 
-    /// The same file, cut before the batch that holds `newEndOffset`; durable.
+    /// Durably truncates the segment's file before the batch that contains `newEndOffset`, and returns a new
+    /// segment for it.
     private Segment shortened(Segment segment, long newEndOffset) throws IOException {
-        DamagedRanges damage = home.damage();
+        DamagedRanges damage = context.damage();
         int position;
         try (SegmentReader reader = new SegmentReader(segment, segment.sizeBytes(), damage.ranges())) {
-            position = damage.cutPosition(segment.baseOffset(), newEndOffset, reader.find(newEndOffset, 0));
+            position = damage.truncationPosition(segment.baseOffset(), newEndOffset, reader.find(newEndOffset, 0));
             reader.file().truncate(position);
-            segment.file().sync(home.services().failure());
+            segment.file().sync(context.services().failure());
         }
         indexes.onRemoved(segment);
         Segment shorter = new Segment(segment.baseOffset(), segment.file(), segment.createdMs());
@@ -321,26 +323,26 @@ final class LogSegments {
         return shorter;
     }
 
-    /// Deletes all of them.
+    /// Deletes all segments.
     void clear() throws IOException {
         endTail();
         for (Segment segment : all) {
             onDeleted(segment);
-            home.attempt("segment not deleted", () -> deleteFiles(segment));
+            context.attempt("could not delete a segment", () -> deleteFiles(segment));
         }
-        home.directory().sync();
+        context.directory().sync();
         keep(List.of());
         rolled = false;
     }
 
-    // ---- The end ----
+    // ---- Closing ----
 
-    /// Their files are about to go.
+    /// Marks all segments as deleted, because their directory is about to be removed.
     void onAllDeleted() {
         for (Segment segment : all) segment.onDeleted();
     }
 
-    /// Closes the files as soon as nobody uses them.
+    /// Closes each file as soon as it is no longer in use.
     void retire() {
         endTail();
         unsynced.releaseAll();

@@ -14,14 +14,19 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/// What all logs of one directory share. `closedLogs` is what the last clean stop left. `background` runs what no event
-/// may wait for: unlinking, checkpoints.
-/// `foundDurable`: all that the last process left was made durable before any log is opened. `failure` holds the first
-/// failed sync, after which no log of the directory accepts appends; `onSyncFailed` is told about it. `journal`
-/// is told before files of a log are cut or replaced. `room` is asked before records are written.
+/// What all logs of one data directory share.
+///
+/// @param space is asked before records are written
+/// @param closedLogs the logs' state at the last clean shutdown
+/// @param background runs the work that no lane may wait for, such as deleting files and writing checkpoints
+/// @param foundDurable whether everything that the previous process wrote was made durable before any log was
+///     opened
+/// @param journal must be told before a log's files are truncated or replaced
+/// @param failure the first fsync failure, after which no log of the directory accepts appends
+/// @param onSyncFailed is told of that failure
 record LogServices(
         Disk disk,
-        DiskSpace room,
+        DiskSpace space,
         OpenFiles openFiles,
         IndexCache indexes,
         DirectorySync partitions,
@@ -33,9 +38,9 @@ record LogServices(
         DirectTails tails,
         AtomicReference<Throwable> failure,
         Consumer<Throwable> onSyncFailed) {
-    /// A sync that failed outside of the syncer's rounds: nobody else would tell, since its caller sees a log that
-    /// refuses, and tries again.
-    void tellOfFailedSync(Exception cause) {
+    /// Reports an fsync that failed outside a group commit. Nobody else would report it: the caller only sees a
+    /// failed operation, and retries.
+    void reportFsyncFailure(Exception cause) {
         if (!(cause instanceof FsyncFailure)) return;
         failure.compareAndSet(null, cause);
         onSyncFailed.accept(cause);

@@ -11,13 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What one log had written but not synced when the task was taken: `segments` hold it, `end` is where the log ended.
-/// The generation in there tells a truncation in between: the offsets may then hold other records.
+/// The data that one log had written but not synced when the task was taken. `segments` contain it, and `end` is
+/// where the log ended. The generation in `end` reveals a truncation since then, after which the same offsets may
+/// hold other records.
 record LogSyncTask(
-        List<Segment> segments, LogContext home, DurableMark mark, DurableMark.Position end, long endOffset, long bytes)
+        List<Segment> segments,
+        LogContext context,
+        DurableMark mark,
+        DurableMark.Position end,
+        long endOffset,
+        long bytes)
         implements SyncTask {
-    /// Of what `state` has from `syncedEndOffset` on.
-    static LogSyncTask of(LogContext home, LogState state, long syncedEndOffset, DurableMark mark) {
+    /// A task for everything in `state` from `syncedEndOffset` on.
+    static LogSyncTask of(LogContext context, LogState state, long syncedEndOffset, DurableMark mark) {
         List<Segment> dirty = new ArrayList<>(2);
         for (int i = state.indexOf(syncedEndOffset);
                 i < state.segments().size() && syncedEndOffset < state.endOffset();
@@ -25,7 +31,7 @@ record LogSyncTask(
             if (state.endPosition(i) > 0) dirty.add(state.segments().get(i));
         }
         long bytes = Math.max(0, state.writtenBytes() - mark.reached().writtenBytes());
-        return new LogSyncTask(dirty, home, mark, state.reached(), state.endOffset(), bytes);
+        return new LogSyncTask(dirty, context, mark, state.reached(), state.endOffset(), bytes);
     }
 
     @Override
@@ -38,29 +44,29 @@ record LogSyncTask(
         checkNoFailure();
         try {
             for (Segment segment : segments) syncFile(segment);
-            if (hasNewNames()) home.directory().sync();
+            if (hasNewNames()) context.directory().sync();
             onFilesSynced();
         } catch (IOException | RuntimeException e) {
-            home.services().failure().compareAndSet(null, e);
+            context.services().failure().compareAndSet(null, e);
             throw e;
         }
     }
 
     private void checkNoFailure() throws IOException {
-        Throwable earlier = home.services().failure().get();
-        if (earlier != null) throw new IOException("an earlier sync of this directory failed", earlier);
+        Throwable earlier = context.services().failure().get();
+        if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
     }
 
     @Override
     public void beforeFileSystemSync() throws IOException {
         checkNoFailure();
         if (!segments.isEmpty()) segments.getLast().file().writeOutTo(end.position());
-        if (hasNewNames()) home.directory().complete();
+        if (hasNewNames()) context.directory().complete();
     }
 
     @Override
     public void afterFileSystemSync() {
-        if (hasNewNames()) home.directory().onDurable();
+        if (hasNewNames()) context.directory().onDurable();
         onFilesSynced();
     }
 
@@ -80,7 +86,7 @@ record LogSyncTask(
         if (last.baseOffset() != end.segmentBase() || !last.isNameDurable()) return Optional.empty();
         int begin = Math.min(from.position(), end.position());
         return Optional.of(
-                new JournalPart(home.id().topicId(), home.id().partition(), last, begin, end.position(), mark));
+                new JournalPart(context.id().topicId(), context.id().partition(), last, begin, end.position(), mark));
     }
 
     @Override
@@ -90,7 +96,7 @@ record LogSyncTask(
 
     @Override
     public void onSyncFailed(Throwable cause) {
-        home.services().failure().compareAndSet(null, cause);
+        context.services().failure().compareAndSet(null, cause);
     }
 
     private boolean hasNewNames() {
@@ -100,10 +106,10 @@ record LogSyncTask(
 
     private void syncFile(Segment segment) throws IOException {
         try {
-            segment.file().sync(home.services().failure());
+            segment.file().sync(context.services().failure());
         } catch (NoSuchFileException e) {
-            // Retention may delete a segment that is being synced: it is below the start offset then.
-            if (!segment.isDeleted() && !home.directory().isLeft()) throw e;
+            // Retention may delete a segment during its fsync. Its records are then below the log start offset.
+            if (!segment.isDeleted() && !context.directory().isReleased()) throw e;
         }
     }
 }

@@ -6,17 +6,17 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.GroupCommitSyncer;
 import io.chronik.log.sync.SyncStrategy;
 
-/// Where a log directory has its work done that no owner of a log may wait for. Whoever opens the directory decides:
-/// threads, or turns of a simulator that has only one. In a simulation [LogStoreOptions#syncThreads()] is 1, and the
-/// background runs its tasks at once or there is no commit journal: who needs the journal's files waits for it.
+/// Supplies the threads of a data directory, for the work that no lane may wait for. Production uses platform
+/// threads, and the simulator uses its single thread. A simulation must set `LogStoreOptions.syncThreads()` to 1.
+/// It must also run background tasks immediately or disable the commit journal, because the journal waits for them.
 public interface LogThreads {
-    /// Made once for each name.
+    /// Called once for each name.
     BackgroundExecutor background(String name);
 
-    /// Makes what is asked of it durable by `round`, and closes that with itself.
-    DiskSyncer syncer(SyncStrategy round, DiskSyncer.Listener listener);
+    /// A syncer that makes tasks durable through `strategy`, and closes it when it is closed.
+    DiskSyncer syncer(SyncStrategy strategy, DiskSyncer.Listener listener);
 
-    /// Daemon threads of the platform.
+    /// Platform daemon threads.
     static LogThreads ofPlatform() {
         return new LogThreads() {
             @Override
@@ -25,9 +25,11 @@ public interface LogThreads {
             }
 
             @Override
-            public DiskSyncer syncer(SyncStrategy round, DiskSyncer.Listener listener) {
+            public DiskSyncer syncer(SyncStrategy strategy, DiskSyncer.Listener listener) {
                 return new GroupCommitSyncer(
-                        round, Thread.ofPlatform().name("log-syncer").daemon().factory(), listener);
+                        strategy,
+                        Thread.ofPlatform().name("log-syncer").daemon().factory(),
+                        listener);
             }
         };
     }

@@ -11,21 +11,20 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps a log that nobody reads out of the page cache: a busy one is written past it ([DirectTailPolicy]), of others
-/// the
-/// pages are given back ([UnreadPages]). On the owner's lane.
+/// Keeps a log that nobody reads out of the page cache. A busy log switches to direct I/O ([DirectTailPolicy]), and
+/// any other log has its durable pages dropped ([UnreadPages]). Owned by the log's lane.
 final class PageCachePolicy {
     private static final Logger LOG = LoggerFactory.getLogger(PageCachePolicy.class);
 
-    private final LogContext home;
+    private final LogContext context;
     private final DirectTails tails;
     private final UnreadPages unread = new UnreadPages();
-    private final DirectTailPolicy choice;
+    private final DirectTailPolicy tailPolicy;
 
-    PageCachePolicy(LogContext home) {
-        this.home = home;
-        this.tails = home.services().tails();
-        this.choice = new DirectTailPolicy(tails.limits());
+    PageCachePolicy(LogContext context) {
+        this.context = context;
+        this.tails = context.services().tails();
+        this.tailPolicy = new DirectTailPolicy(tails.limits());
     }
 
     UnreadPages unread() {
@@ -36,7 +35,7 @@ final class PageCachePolicy {
         if (done.segments().isEmpty()) return;
         Segment last = done.segments().getLast();
         boolean read = unread.isRead();
-        if (read) choice.onRead(nowMs);
+        if (read) tailPolicy.onRead(nowMs);
         Optional<UnreadPages.Part> part = unread.onDurable(last.baseOffset(), last.fileSyncedTo());
         DirectTail tail = last.file().tail();
         if (tail != null && tail.holds()) {
@@ -45,17 +44,20 @@ final class PageCachePolicy {
             return;
         }
         if (part.isPresent()) dropCached(last, part.get());
-        if (tail == null && last.isOpen() && !last.isDeleted() && choice.begins(done.bytes(), settings, nowMs)) {
+        if (tail == null && last.isOpen() && !last.isDeleted() && tailPolicy.begins(done.bytes(), settings, nowMs)) {
             tails.begin(last.file(), done.end().position(), last.sizeBytes());
         }
     }
 
     private void dropCached(Segment segment, UnreadPages.Part part) {
-        home.services().background().execute(() -> {
+        context.services().background().execute(() -> {
             try {
-                home.disk().dropCached(segment.file().path(), part.from(), part.to());
+                context.disk().dropCached(segment.file().path(), part.from(), part.to());
             } catch (IOException e) {
-                LOG.atDebug().addKeyValue("partition", home.id()).setCause(e).log("page cache not dropped");
+                LOG.atDebug()
+                        .addKeyValue("partition", context.id())
+                        .setCause(e)
+                        .log("could not drop pages from the page cache");
             }
         });
     }

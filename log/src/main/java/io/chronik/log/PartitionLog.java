@@ -8,128 +8,129 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.SyncTask;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/// The write-ahead log of one partition: Kafka v2 record batches in offset order.
+/// The log of one partition: Kafka v2 record batches in offset order.
 ///
-/// Owned by one lane: everything that changes it is called there, one call at a time. [#view()] and what it hands
-/// out may be used from any thread. Appends go to the page cache; they are durable below
-/// [LogView#durableEndOffset()], which moves when a [DiskSyncer] round has finished and its event has run on the
-/// owner's lane.
+/// One lane owns the log, and every method that changes it must be called there. [#view()] and everything that it
+/// returns may be used on any thread. An append is not durable when it returns. Records are durable below
+/// [LogView#durableEndOffset()], which advances when the `DiskSyncer` has completed a group commit and [#onSynced]
+/// has run on the lane.
 public interface PartitionLog extends AutoCloseable {
     TopicIdPartition id();
 
-    /// The latest published state: consistent in itself, replaced as a whole after each change.
+    /// The latest published snapshot. Each change replaces it as a whole.
     LogView view();
 
-    /// Appends one produce request's batch as the partition's leader: validates it (see [AppendResult.Rejected]),
-    /// detects duplicates, assigns offsets and the leader epoch in place in `records`' own buffer, and writes it.
-    /// `nowMs` is wall-clock time, for timestamps, time-based roll and producer expiry.
-    /// The buffer belongs to the caller again when this returns.
-    /// Throws [LogFailure] when the disk refused; then nothing of `records` is visible or will become so.
+    /// Appends the batch of one Produce request as the leader. Validates it (see [AppendResult.Rejected]), detects
+    /// duplicates, assigns the offsets and the leader epoch in the buffer of `records`, and writes it. The caller
+    /// may reuse the buffer when this returns. `nowMs` is wall-clock time, for timestamps, rolling and producer
+    /// expiration. Throws `LogFailure` if the write fails; none of the records is then visible, now or later.
     AppendResult appendAsLeader(MemoryRecords records, int leaderEpoch, Origin origin, long nowMs);
 
-    /// The coordinator of the producer's transaction has said that it may write here; it was asked when the log
-    /// ended at `askedAt`. False when a transaction of the producer has ended here since then: it has to be asked
-    /// again. Without this a batch that begins a transaction is refused (INVALID_TXN_STATE). `ownEpoch`: no other
-    /// transaction of the producer has this epoch (transaction version 2), so that its sequences begin with 0.
+    /// Records that the transaction coordinator has verified this partition for the producer's transaction
+    /// (KIP-890). Without that, the first batch of a transaction is rejected with INVALID_TXN_STATE.
+    ///
+    /// `askedAt` is the log end offset at the time of the verification request. Returns false if a transaction of
+    /// the producer has ended here since then, in which case it must be verified again. `ownEpoch` means that no
+    /// other transaction of the producer has this epoch (transaction version 2), so its sequence numbers start at
+    /// 0.
     boolean admitTransaction(long producerId, short producerEpoch, boolean ownEpoch, long askedAt);
 
-    /// A client's records were refused for the moment, and are expected again: what their producer has sent
-    /// behind them is not taken before them.
+    /// A client's batch was rejected with a retriable error. The producer's later batches must not be accepted
+    /// before the retry.
     void onRetriableRejection(MemoryRecords records);
 
-    /// Appends the end of a transaction as the partition's leader; of one that has not written here it does no harm.
-    /// `transactionVersion` is the coordinator's. Throws as [#appendAsLeader].
+    /// Appends a transaction marker as the leader. A marker for a transaction that has not written here is
+    /// harmless. `transactionVersion` is the coordinator's. Throws like [#appendAsLeader].
     AppendResult appendMarker(EndMarker marker, int transactionVersion, int leaderEpoch, long nowMs);
 
-    /// Where the records end that are decided: all below belong to no transaction, or to one that has ended by a
-    /// marker below `highWatermark`.
+    /// The last stable offset. Every record below it is either not transactional, or belongs to a transaction whose
+    /// marker is below `highWatermark`.
     LastStableOffset lastStableOffset(long highWatermark);
 
-    /// Appends batches fetched from the leader, offsets and epochs as they are. They begin at the end offset, or
-    /// above it where compaction has left a gap; an empty log also takes the batch that its start offset is in. All
-    /// of `records` is appended, or nothing. Throws [LogFailure] when the disk refused; then nothing of `records`
-    /// is visible or will become so.
+    /// Appends batches fetched from the leader, keeping their offsets and epochs. They must start at the end
+    /// offset, or above it where compaction has left a gap. An empty log also accepts the batch that contains its
+    /// start offset. Appends all of `records` or nothing. Throws `LogFailure` if the write fails; none of the
+    /// records is then visible, now or later.
     FollowerAppend appendAsFollower(MemoryRecords records, long nowMs);
 
-    /// Cuts everything at and above `endOffset`, and the whole batch that it is in. Used by a follower whose log
-    /// diverged. Durable when it returns.
+    /// Removes everything at or above `endOffset`, including the whole batch that contains it. Used by a follower
+    /// whose log has diverged. Durable when it returns.
     void truncateTo(long endOffset);
 
-    /// Drops everything: the log is empty and begins at `offset`. Used by a follower that is behind where its
-    /// leader's log begins. Durable when it returns.
+    /// Removes everything, leaving an empty log that starts at `offset`. Used by a follower that has fallen behind
+    /// its leader's log start offset. Durable when it returns.
     void restartAt(long offset);
 
-    /// Makes `startOffset` the first offset that may be read (DeleteRecords, retention). Never moves back; durable
-    /// when it returns. Whole segments below it are deleted later by [#deleteOldSegments].
+    /// Advances the log start offset (DeleteRecords, retention). It never moves back, and is durable when this
+    /// returns. [#deleteOldSegments] later deletes the segments that are entirely below it.
     void advanceStartOffset(long startOffset);
 
-    /// A leader starts an epoch at its end offset (KIP-101): recorded with the first append of that epoch at the
-    /// latest.
+    /// Starts a leader epoch at the end offset (KIP-101). The epoch is stored with its first append at the latest.
     void beginEpoch(int leaderEpoch);
 
-    /// What [DiskSyncer] must make durable now; any thread. See [SyncTask].
+    /// The data that the `DiskSyncer` must make durable now. Any thread.
     SyncTask syncTask();
 
-    /// The round that took `task` has made it durable. On the owner's lane.
+    /// A group commit has made `task` durable.
     void onSynced(SyncTask task);
 
-    /// Applies changed topic settings (roll, retention, limits…) from now on.
+    /// Applies changed topic configs from now on.
     void configure(LogSettings settings);
 
-    /// Producers may come that were at another log before, with whatever sequence they have there: one of the same
-    /// topic name, which was deleted. To be said before the first append; until the log is closed.
+    /// Accepts any first sequence number from unknown producers until the log is closed. Needed when a topic of the
+    /// same name was deleted, because its producers continue here. Call it before the first append.
     void admitFormerProducers();
 
     /// From now on the log's producers count in `pool`, and a client's batch of a new producer is rejected with
     /// POLICY_VIOLATION when there is no room. Followers and recovery take every producer. Called at most once.
     void countProducersIn(MemoryPool pool);
 
-    /// From now on the index of the active segment counts in `pool`. While that is full, the log indexes fewer batches
-    /// than `index.interval.bytes` asks for. Called at most once.
+    /// From now on the index of the active segment counts in `pool`. While that is full, the log indexes fewer
+    /// batches than `index.interval.bytes` asks for. Called at most once.
     void countIndexesIn(MemoryPool pool);
 
     /// Frees the state of producers that have no open transaction and last appended before `olderThanMs`. Such a
     /// producer may continue with any sequence, but a retry of one of its earlier batches is not recognized.
     void forgetIdleProducers(long olderThanMs);
 
-    /// Drops segments that retention by time or size, or the start offset, no longer keeps; never the active one's
-    /// live records above `highWatermark`. Rolls the active segment when its age asks for it. Returns the bytes
+    /// Deletes the segments that exceed time or size retention or are below the start offset, but never one with
+    /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
     /// freed.
     long deleteOldSegments(long highWatermark, long nowMs);
 
-    /// Begins a compaction when the topic asks for one and enough has changed: a job for a background thread. Covers
-    /// complete segments below the [stable end][#lastStableOffset] of `highWatermark`. At most one at a time; empty
-    /// while one is running.
+    /// Prepares a compaction to run on a background thread, if the topic is compacted and enough of it is dirty. It
+    /// covers sealed segments below the [last stable offset][#lastStableOffset]. Empty while another compaction is
+    /// running.
     Optional<Compaction> prepareCompaction(long highWatermark, long nowMs);
 
-    /// Takes the outcome of `compaction`, which has run: from now on the log reads the compacted segments. Nothing
-    /// changes when it failed, or when the log has lost one of its segments meanwhile (truncation, retention).
-    /// Returns the bytes saved. On the owner's lane; blocks for a few small writes.
+    /// Replaces the source segments with the output of `compaction`, which has run. Changes nothing if it failed,
+    /// or if truncation or retention has removed one of its sources meanwhile. Returns the bytes saved. Blocks for
+    /// a few small writes.
     long completeCompaction(Compaction compaction);
 
-    /// Closes files after writing checkpoints (producer state, indexes) so that the next open needs no scan, given
-    /// a clean-shutdown marker. The log has been synced.
+    /// Fsyncs what is not durable yet, records a checkpoint so that the next open needs no scan, and closes the
+    /// files.
     @Override
     void close();
 
-    /// Deletes the partition's files. The log is closed by this.
+    /// Closes the log and deletes its files.
     void delete();
 
-    /// What became of a follower's append.
+    /// The result of a follower's append.
     sealed interface FollowerAppend {
         record Appended(long endOffset) implements FollowerAppend {}
 
-        /// The bytes are not what the log goes on with: not whole batches, a checksum that fails, offsets or epochs
-        /// that go back.
+        /// The data does not continue the log: a batch is incomplete or has a wrong CRC, or offsets or epochs
+        /// go backwards.
         record Rejected(String why) implements FollowerAppend {}
     }
 
-    /// Who appends: clients may not write control batches, and coordinators are not asked for producer state.
+    /// Who appends. A client's batch is fully validated and may not be a control batch. A coordinator's batches are
+    /// not checked for sequence numbers.
     enum Origin {
         CLIENT,
         COORDINATOR

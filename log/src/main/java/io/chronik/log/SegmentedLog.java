@@ -41,54 +41,68 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A log as a run of segment files, of which only the last grows. Owned by the partition's lane; what other threads
-/// see is the [LogState] published after each change. It has no open file while nothing happens to it.
+/// The [PartitionLog] implementation: a sequence of segment files of which only the last grows. The partition's
+/// lane owns it, and other threads see the [LogState] that it publishes after each change. An idle log has no open
+/// files.
 ///
-/// It knows in which order things must happen. [LogExtent] has where the log begins and ends, [LogSegments] the
-/// files, [ProducerStates] the producers, and [CheckpointSchedule] what the next start need not read.
+/// [LogExtent] holds the offsets and epochs, [LogSegments] the files, [ProducerStates] the producers,
+/// [SyncProgress] the durable end, and [CheckpointSchedule] the recovery point. This class orders their steps so
+/// that a crash at any point is safe:
+///
+/// - An append is validated before anything changes, and is published only after its write has succeeded.
+/// - A checkpoint is written only after all data in it is durable.
+/// - Retention makes the new start offset durable before it deletes a file, and deletes a segment only after a
+///   snapshot covers its producers.
+/// - A truncation invalidates the commit journal's records and the checkpoints before it changes a segment.
+///
+/// A failed append can be retried. A failed truncation or compaction swap leaves the files in an unknown state, so
+/// the log rejects appends until it is opened again.
 final class SegmentedLog implements PartitionLog {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedLog.class);
 
-    private final LogContext home;
+    private final LogContext context;
     private final LogSegments segments;
     private final ProducerStates producers;
     private final SyncProgress synced;
     private final CheckpointSchedule checkpoints;
-    private final CompactionDriver compactions;
+    private final CompactionDriver compaction;
     private final Consumer<PartitionLog> onClosed;
     private final LogExtent extent;
     private LogSettings settings;
     private long writtenBytes;
     private long lastAppendMs;
     private @Nullable Throwable failed;
-    /// Null while nothing counts it.
+    /// Null unless [#countIndexesIn] was called.
     private @Nullable IndexMemory indexMemory;
     private volatile LogState view;
 
-    SegmentedLog(LogContext home, LogSettings settings, Recovered recovered, Consumer<PartitionLog> onClosed) {
-        this.home = home;
+    SegmentedLog(LogContext context, LogSettings settings, Recovered recovered, Consumer<PartitionLog> onClosed) {
+        this.context = context;
         this.settings = settings;
         this.onClosed = onClosed;
-        this.segments = new LogSegments(home, recovered.segments(), recovered.rolled(), this::requestCheckpoint);
+        this.segments = new LogSegments(context, recovered.segments(), recovered.rolled(), this::requestCheckpoint);
         this.extent = new LogExtent(
-                OffsetCheckpoints.of(home.files()), recovered.startOffset(), recovered.endOffset(), recovered.epochs());
+                OffsetCheckpoints.of(context.files()),
+                recovered.startOffset(),
+                recovered.endOffset(),
+                recovered.epochs());
         this.producers = recovered.producers();
-        this.synced = new SyncProgress(home, segments.last(), extent.end());
+        this.synced = new SyncProgress(context, segments.last(), extent.end());
         this.checkpoints = new CheckpointSchedule(
                 new CheckpointWriter(
-                        home.files(),
-                        home.services().closedLogs(),
-                        home.services().background()),
-                home.services().options().checkpointBytes(),
+                        context.files(),
+                        context.services().closedLogs(),
+                        context.services().background()),
+                context.services().options().checkpointBytes(),
                 recovered.recoveryPoint());
-        this.compactions =
-                new CompactionDriver(home, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
+        this.compaction =
+                new CompactionDriver(context, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
         this.view = state();
     }
 
     @Override
     public TopicIdPartition id() {
-        return home.id();
+        return context.id();
     }
 
     @Override
@@ -114,7 +128,7 @@ final class SegmentedLog implements PartitionLog {
     private LogState state() {
         return new LogState(
                 () -> view,
-                home.files(),
+                context.files(),
                 producers,
                 segments.unread(),
                 segments.all(),
@@ -153,11 +167,11 @@ final class SegmentedLog implements PartitionLog {
         };
     }
 
-    /// Of all producers that can have more than a first batch to append the state is known: nothing was removed, the
-    /// log is so young that none of them has expired, and none comes from another log.
+    /// Whether the log has the state of every producer that can be past its first batch: no records were removed,
+    /// the log is too young for any producer to have expired, and none can come from a deleted topic.
     private boolean knowsAllProducers(long nowMs) {
-        boolean hasAll = extent.start() == 0 && compactions.cleanEndOffset() == 0 && !view.damaged();
-        long expirationMs = home.services().options().producerIdExpirationMs();
+        boolean hasAll = extent.start() == 0 && compaction.cleanEndOffset() == 0 && !view.damaged();
+        long expirationMs = context.services().options().producerIdExpirationMs();
         return hasAll && producers.mayBeAll() && segments.areYoungerThan(expirationMs, nowMs);
     }
 
@@ -190,11 +204,11 @@ final class SegmentedLog implements PartitionLog {
         checkWritable();
         extent.forgetEmptyEpoch();
         ByteBuffer batches = records.buffer();
-        // An empty log may begin inside a batch: its start offset is a record's, and batches stay whole.
+        // The start offset of an empty log can be inside a batch, and batches are stored whole.
         boolean inside = extent.start() == extent.end() && FetchedBatches.beginBelow(batches, extent.end());
         long expected = inside ? BatchHeader.baseOffset(batches, batches.position()) : extent.end();
         Optional<String> wrong =
-                FetchedBatches.whyNotNext(batches, expected, extent.epochs().lastEpoch());
+                FetchedBatches.findProblem(batches, expected, extent.epochs().lastEpoch());
         if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
         long firstToRead = extent.start();
         if (inside) restartAt(expected);
@@ -204,11 +218,11 @@ final class SegmentedLog implements PartitionLog {
     }
 
     private void checkWritable() {
-        Throwable cause = failed == null ? home.services().failure().get() : failed;
+        Throwable cause = failed == null ? context.services().failure().get() : failed;
         if (cause != null) throw new LogFailure(id() + " accepts no more appends after a failure", cause, false);
     }
 
-    /// Whole batches, with their offsets. All of them or none become visible.
+    /// Writes complete batches with assigned offsets. Either all of them become visible or none.
     private void write(ByteBuffer batches, long nowMs) {
         Segment segment = segments.write(batches, extent.end(), settings, nowMs);
         int indexIntervalBytes = settings.segment().indexIntervalBytes();
@@ -254,7 +268,7 @@ final class SegmentedLog implements PartitionLog {
         producers.forgetIdle(olderThanMs);
     }
 
-    // ---- Becoming durable ----
+    // ---- Durability ----
 
     @Override
     public SyncTask syncTask() {
@@ -288,7 +302,7 @@ final class SegmentedLog implements PartitionLog {
         if (stricter) onSynced(synced.syncNow(view));
         if (changed.durability() == Durability.PAGE_CACHE) segments.endTail();
         settings = changed;
-        home.indexes().configure(changed.segment().indexIntervalBytes());
+        context.indexes().configure(changed.segment().indexIntervalBytes());
         publish();
     }
 
@@ -301,10 +315,10 @@ final class SegmentedLog implements PartitionLog {
         try {
             extent.startAt(newStartOffset);
         } catch (IOException e) {
-            home.services().tellOfFailedSync(e);
+            context.services().reportFsyncFailure(e);
             throw LogFailure.of("start offset of " + id() + " not written", e);
         }
-        home.damage().forgetBelow(newStartOffset);
+        context.damage().forgetBelow(newStartOffset);
         publish();
     }
 
@@ -313,11 +327,11 @@ final class SegmentedLog implements PartitionLog {
         segments.rollWhenOld(settings, nowMs);
         countIndex();
         requestCheckpoint();
-        // What producers did in a segment must be in a snapshot before the segment goes.
+        // A segment may be deleted only after a snapshot covers its producer state.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
         long freed = removeOldest(
                 new RetentionPolicy(settings.retention(), extent.start(), removable, nowMs).deletable(segments.all()));
-        producers.expire(nowMs - home.services().options().producerIdExpirationMs());
+        producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));
         }
@@ -328,8 +342,8 @@ final class SegmentedLog implements PartitionLog {
         if (count == 0) return 0;
         List<Segment> removed = segments.all().subList(0, count);
         if (count == segments.all().size()) segments.roll();
-        // Durable before a file goes: recovery must not take the hole for damage.
-        beginBehind(removed);
+        // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
+        advanceStartPast(removed);
         segments.dropOldest(count);
         publish();
         long freed = LogSegments.sizeOf(removed);
@@ -343,13 +357,14 @@ final class SegmentedLog implements PartitionLog {
         return freed;
     }
 
-    private void beginBehind(List<Segment> removed) {
+    private void advanceStartPast(List<Segment> removed) {
         long newStartOffset = removed.getLast().nextOffset();
         try {
             advanceStartOffset(newStartOffset);
         } catch (LogFailure failure) {
             if (!failure.diskFull()) throw failure;
-            // Nothing would ever make room: their indexes, which are not needed any more, give some for the small file.
+            // The disk is full, and only retention can free it. Deleting the indexes first makes room for the small
+            // checkpoint file.
             segments.deleteIndexes(removed);
             advanceStartOffset(newStartOffset);
         }
@@ -357,19 +372,19 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public Optional<Compaction> prepareCompaction(long highWatermark, long nowMs) {
-        return compactions.prepare(settings, lastStableOffset(highWatermark).offset(), view, producers, nowMs);
+        return compaction.prepare(settings, lastStableOffset(highWatermark).offset(), view, producers, nowMs);
     }
 
     @Override
     public long completeCompaction(Compaction done) {
         try {
-            return compactions.complete(done, failed == null, extent.epochs());
+            return compaction.complete(done, failed == null, extent.epochs());
         } catch (IOException e) {
             throw broken("compaction of " + id(), e);
         }
     }
 
-    // ---- Cutting ----
+    // ---- Truncation ----
 
     @Override
     public void truncateTo(long newEndOffset) {
@@ -380,28 +395,28 @@ final class SegmentedLog implements PartitionLog {
                 .addKeyValue("endOffset", extent.end())
                 .log("log truncated");
         try {
-            beforeCut();
-            extent.onCut(segments.cut(newEndOffset));
-            afterCut();
+            beforeTruncation();
+            extent.onTruncated(segments.truncateTo(newEndOffset));
+            afterTruncation();
         } catch (IOException | LogDamaged e) {
             throw broken("truncation of " + id() + " failed", e);
         }
     }
 
-    /// Nothing that is known of the log outside its segments may be believed after a crash.
-    private void beforeCut() throws IOException {
-        synced.beforeCut();
-        checkpoints.beforeCut();
+    /// Invalidates everything outside the segments that describes the log, so that recovery cannot trust it.
+    private void beforeTruncation() throws IOException {
+        synced.beforeTruncation();
+        checkpoints.beforeTruncation();
     }
 
-    private void afterCut() throws IOException {
-        home.damage().forgetFrom(extent.end());
-        synced.onCut(extent.end());
-        compactions.onCut(extent.end());
-        producers.onCut(extent.end(), new HeaderReplay(segments.all(), home.files()), lastAppendMs);
+    private void afterTruncation() throws IOException {
+        context.damage().forgetFrom(extent.end());
+        synced.onTruncated(extent.end());
+        compaction.onTruncated(extent.end());
+        producers.onTruncated(extent.end(), new HeaderReplay(segments.all(), context.files()), lastAppendMs);
         publish();
-        // Readers of a state from before the cut may have reported more.
-        home.damage().forgetFrom(extent.end());
+        // Again, because readers of a state from before the truncation may have reported more damage.
+        context.damage().forgetFrom(extent.end());
         requestCheckpoint();
     }
 
@@ -412,39 +427,39 @@ final class SegmentedLog implements PartitionLog {
                 .addKeyValue("partition", id())
                 .addKeyValue("fromOffset", extent.end())
                 .addKeyValue("toOffset", offset)
-                .log("log begins anew");
+                .log("log emptied; it restarts at a new offset");
         try {
-            beforeCut();
-            // Before files go: with it recovery takes what is below for deleted.
-            OffsetCheckpoints.of(home.files()).writeStartOffset(offset);
+            beforeTruncation();
+            // Written before the files are deleted, so that recovery treats everything below it as deleted.
+            OffsetCheckpoints.of(context.files()).writeStartOffset(offset);
             segments.clear();
         } catch (IOException e) {
-            throw broken("new beginning of " + id() + " failed", e);
+            throw broken("emptying " + id() + " failed", e);
         }
         extent.restartAt(offset);
         synced.restartAt(offset);
-        compactions.restartAt(offset);
+        compaction.restartAt(offset);
         producers.clear();
         publish();
-        home.damage().forgetBelow(Long.MAX_VALUE);
+        context.damage().forgetBelow(Long.MAX_VALUE);
     }
 
-    /// Nobody knows what the files hold now.
+    /// Marks the log as failed, because the state of its files is unknown.
     private LogFailure broken(String what, Exception cause) {
         failed = cause;
-        home.services().tellOfFailedSync(cause);
+        context.services().reportFsyncFailure(cause);
         return LogFailure.of(what, cause);
     }
 
-    // ---- The end ----
+    // ---- Closing ----
 
     @Override
     public void close() {
         stopCounting();
-        boolean intact = failed == null && home.services().failure().get() == null;
+        boolean intact = failed == null && context.services().failure().get() == null;
         if (synced.endOffset() < extent.end() && intact) onSynced(synced.syncNow(view));
-        synced.leave();
-        home.directory().leave();
+        synced.release();
+        context.directory().release();
         boolean isKnown = failed == null && synced.endOffset() == extent.end();
         if (isKnown && checkpoints.recoveryPoint() != extent.end()) checkpoints.onClosed(image());
         checkpoints.stop();
@@ -455,16 +470,16 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void delete() {
         stopCounting();
-        synced.leave();
+        synced.release();
         checkpoints.stop();
         segments.onAllDeleted();
         segments.retire();
         failed = new IllegalStateException("deleted");
         onClosed.accept(this);
         try {
-            // The partition may come back, as an empty one.
-            home.services().closedLogs().forget();
-            home.directory().deleteLater(home.services().background());
+            // The partition may be created again, and must then be empty.
+            context.services().closedLogs().forget();
+            context.directory().deleteLater(context.services().background());
         } catch (IOException e) {
             throw LogFailure.of("deletion of " + id(), e);
         }

@@ -18,14 +18,14 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// A log that is alone in its directory, with its files named as ever, beside what its owner keeps there. There is no
-/// syncer and no commit journal: the owner makes appends durable by `task = log.syncTask()`, `task.sync()`,
-/// `log.onSynced(task)`, and after a failure of that no append is accepted any more.
+/// Opens a log that has a directory of its own, such as the metadata log. The owner may keep other files there.
+/// There is no syncer and no commit journal: the owner makes appends durable with `task = log.syncTask()`,
+/// `task.sync()` and `log.onSynced(task)`. After a failed fsync the log rejects appends.
 public final class SingleLog {
     private SingleLog() {}
 
-    /// Opens the log, recovering it first, or a new one. `background` unlinks files and writes checkpoints; it is
-    /// closed by who made it, after the log.
+    /// Recovers the log or creates an empty one. `background` deletes files and writes checkpoints; the caller
+    /// closes it after the log.
     public static PartitionLog open(
             Disk disk,
             Path directory,

@@ -7,21 +7,21 @@ import io.chronik.log.sync.DurableMark;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// How far a log is synced, as its owner knows it. Whoever syncs is told here before files change. On the owner's lane
-/// but for [#task].
+/// The durable end offset of a log, as its lane knows it. It also tells the syncer and the commit journal before
+/// files change. Owned by the log's lane, except for [#task].
 final class SyncProgress {
-    private final LogContext home;
+    private final LogContext context;
     private final DurableMark mark;
 
-    /// Everything below was synced.
+    /// Everything below this offset is durable.
     private volatile long endOffset;
 
-    /// Counts truncations.
+    /// Incremented by each truncation.
     private long generation;
 
-    /// Of a log that recovery has made durable up to `endOffset`, which is where `last` ends.
-    SyncProgress(LogContext home, @Nullable Segment last, long endOffset) {
-        this.home = home;
+    /// Recovery has made the log durable up to `endOffset`, which is the end of `last`.
+    SyncProgress(LogContext context, @Nullable Segment last, long endOffset) {
+        this.context = context;
         this.endOffset = endOffset;
         this.mark = new DurableMark(
                 last == null
@@ -37,19 +37,20 @@ final class SyncProgress {
         return generation;
     }
 
-    /// To sync what `state` has and is not known to be synced. Any thread.
+    /// A task for the part of `state` that is not known to be durable. Any thread.
     LogSyncTask task(LogState state) {
-        return LogSyncTask.of(home, state, endOffset, mark);
+        return LogSyncTask.of(context, state, endOffset, mark);
     }
 
-    /// False when that says nothing new, or was about a log that has been cut since.
+    /// Returns false if the task brings no progress, or the log has been truncated since it was taken.
     boolean onSynced(LogSyncTask done) {
         if (done.end().generation() != generation || done.endOffset() <= endOffset) return false;
         endOffset = done.endOffset();
         return true;
     }
 
-    /// On the caller's thread, for what is rare. Returns what [#onSynced] is to be told. A failure ends the process.
+    /// Fsyncs on the calling thread, for rare cases. Returns the task to pass to [#onSynced]. A failure stops the
+    /// process.
     LogSyncTask syncNow(LogState state) {
         LogSyncTask task = task(state);
         try {
@@ -61,35 +62,35 @@ final class SyncProgress {
     }
 
     private LogFailure failed(IOException cause) {
-        home.services().onSyncFailed().accept(cause);
-        return LogFailure.of("sync of " + home.id() + " failed", cause);
+        context.services().onSyncFailed().accept(cause);
+        return LogFailure.of("sync of " + context.id() + " failed", cause);
     }
 
-    /// Before files are cut.
-    void beforeCut() throws IOException {
+    /// Invalidates running sync tasks and journal records before the files are truncated.
+    void beforeTruncation() throws IOException {
         mark.onTruncation(++generation);
         beforeSwap();
     }
 
-    /// Before files are replaced: none of their bytes that were journaled is replayed after this.
+    /// Ensures that no journal record of this log is replayed after its files are replaced.
     void beforeSwap() throws IOException {
-        home.services().journal().forget(mark);
+        context.services().journal().forget(mark);
     }
 
-    /// The log ends at `newEndOffset` now.
-    void onCut(long newEndOffset) {
+    /// The log has been truncated to `newEndOffset`.
+    void onTruncated(long newEndOffset) {
         endOffset = Math.min(endOffset, newEndOffset);
     }
 
-    /// The log is empty and begins at `offset`.
+    /// The log is empty and starts at `offset`.
     void restartAt(long offset) {
         endOffset = offset;
     }
 
-    /// Before the files are left to whoever opens the log next, and may cut it.
-    void leave() {
+    /// Call before closing, because whoever opens the log next may truncate it.
+    void release() {
         try {
-            beforeCut();
+            beforeTruncation();
         } catch (IOException e) {
             throw failed(e);
         }

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The files of one log that hold something unsynced. They stay open: closing one could hide a write error from the
-/// sync that is still to come. On the owner's lane.
+/// Keeps the files of one log open while they have unsynced data, because closing one could hide a write error from
+/// the coming fsync. Owned by the log's lane.
 final class UnsyncedFiles {
-    /// Ascending, each acquired once.
+    /// Sorted by base offset. Each file is acquired once.
     private List<Segment> segments = List.of();
 
-    /// `segment`, the last one, is about to be written to.
+    /// Call before writing to `segment`, the active segment.
     void add(Segment segment) throws IOException {
         if (!segments.isEmpty() && segments.getLast() == segment) return;
         segment.file().acquire();
@@ -21,12 +21,12 @@ final class UnsyncedFiles {
         segments = List.copyOf(more);
     }
 
-    /// Everything below `endOffset` (exclusive) is synced.
+    /// Everything below `endOffset` is durable.
     void onSynced(long endOffset) {
         release(segment -> segment.nextOffset() <= endOffset);
     }
 
-    /// Others are no longer part of the log.
+    /// Releases the segments that are not in `remaining`.
     void keepOnly(List<Segment> remaining) {
         release(segment -> !remaining.contains(segment));
     }

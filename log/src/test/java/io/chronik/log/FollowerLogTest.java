@@ -70,7 +70,7 @@ class FollowerLogTest {
 
     static Stream<Arguments> wrong() {
         return Stream.of(
-                Arguments.of("not a whole", (Consumer<ByteBuffer>) bytes -> bytes.limit(bytes.limit() - 1)),
+                Arguments.of("incomplete", (Consumer<ByteBuffer>) bytes -> bytes.limit(bytes.limit() - 1)),
                 Arguments.of("checksum", (Consumer<ByteBuffer>) bytes -> bytes.put(bytes.limit() - 2, (byte) 'x')),
                 Arguments.of("offsets", (Consumer<ByteBuffer>) bytes -> bytes.putLong(second(bytes), 1)),
                 Arguments.of("epoch", (Consumer<ByteBuffer>) bytes -> bytes.putInt(second(bytes) + 12, 2)));

@@ -2,13 +2,13 @@ package io.chronik.replication;
 
 import java.util.Optional;
 
-/// What an append waits for (Produce `acks`).
+/// What an append waits for: the `acks` of a Produce request.
 public enum Acks {
-    /// Nothing; there is no reply.
+    /// Nothing. The client gets no response.
     NONE,
-    /// Durable on the leader.
+    /// The records are durable on the leader.
     LEADER,
-    /// Durable on every in-sync replica: below the high watermark.
+    /// The records are durable on every replica in the ISR, that is, below the high watermark.
     ALL;
 
     public static Optional<Acks> of(short wire) {

@@ -4,30 +4,31 @@ import io.chronik.log.batch.AppendResult.RecordError;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What became of an append, told once and only when it is decided: a success means that the promised copies are
-/// durable.
-/// Failures are values: a client's mistake or a fail-over is not an exception.
+/// The final outcome of an append. Success means that all copies that `acks` requires are durable. Failures are
+/// values, because neither a client's mistake nor a failover is exceptional.
 public sealed interface AppendOutcome {
-    /// The batch is at [baseOffset, …] and as durable as its acks asked for. `logAppendTimeMs` is -1 for CreateTime.
+    /// The batch starts at `baseOffset` and is as durable as `acks` requires. `logAppendTimeMs` is -1 for
+    /// CreateTime.
     record Committed(long baseOffset, long logAppendTimeMs, long logStartOffset) implements AppendOutcome {}
 
-    /// Nothing was appended, by the client's fault: `error` is Kafka's code for it.
+    /// The batch is invalid and was not appended. `error` is the Kafka error for the client.
     record Rejected(Errors error, String message, List<RecordError> recordErrors, long logStartOffset)
             implements AppendOutcome {}
 
-    /// This node does not lead the partition, or stopped leading it while the append waited: then the records may or
-    /// may not survive.
+    /// This node is not the leader, or lost the leadership while the append waited. In the second case the records
+    /// may or may not survive.
     record NotLeader() implements AppendOutcome {}
 
-    /// Nothing was appended: too few replicas are in sync.
+    /// Nothing was appended, because the ISR is smaller than `min.insync.replicas`.
     record NotEnoughReplicas(int inSync, int required) implements AppendOutcome {}
 
-    /// Appended, but the in-sync set shrank below the minimum before it was confirmed: it may or may not survive.
+    /// The batch was appended, but the ISR shrank below the minimum before it was committed. It may or may not
+    /// survive.
     record NotEnoughReplicasAfterAppend(int inSync, int required) implements AppendOutcome {}
 
-    /// Appended, but not confirmed in the time that the client gave.
+    /// The batch was appended, but not committed within the client's timeout.
     record TimedOut() implements AppendOutcome {}
 
-    /// The log could not take it. `retriable` when the disk is full: space may come back.
+    /// The write failed. `retriable` is true if the disk is full, because space may become free again.
     record StorageFailed(String message, boolean retriable) implements AppendOutcome {}
 }

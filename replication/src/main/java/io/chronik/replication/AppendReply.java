@@ -1,6 +1,6 @@
 package io.chronik.replication;
 
-/// Who waits for an append. Called exactly once, on the partition's lane: hand over and return.
+/// The callback of an append. It is called exactly once, on the partition's lane, and must not block.
 @FunctionalInterface
 public interface AppendReply {
     void on(AppendOutcome outcome);

@@ -1,7 +1,8 @@
 package io.chronik.replication;
 
-/// Where a follower stands: everything below `fetchOffset` is durable there, and the record before it is of
-/// `lastFetchedEpoch` (-1 when there is none). `fetchId` pairs the answer with this question.
+/// The position from which a follower fetches. Everything below `fetchOffset` is durable on the follower, and the
+/// record before it has the leader epoch `lastFetchedEpoch` (-1 if there is none). `fetchId` matches the
+/// [FetchResult] to this fetch.
 public record FetchPoint(
         long fetchId,
         int leader,

@@ -3,19 +3,20 @@ package io.chronik.replication;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/// What came back for the [FetchPoint] of the same id.
+/// The leader's response to the [FetchPoint] with the same fetch id.
 public sealed interface FetchResult {
     long fetchId();
 
-    /// Whole batches from the fetch offset on, perhaps none. The buffer is read before the call returns, never after.
+    /// Complete batches from the fetch offset on, possibly none. The buffer is valid only during the call that
+    /// delivers it.
     record Records(long fetchId, MemoryRecords records, long leaderHighWatermark, long leaderStartOffset)
             implements FetchResult {}
 
-    /// The leader has no such record of the follower's last epoch: its newest epoch that is not newer is `epoch`, and
-    /// ends at `endOffset` (KIP-595).
+    /// The follower's log has diverged. `epoch` is the leader's largest epoch that is not above the follower's last
+    /// one, and it ends at `endOffset` (KIP-595).
     record Diverged(long fetchId, int epoch, long endOffset) implements FetchResult {}
 
-    /// The leader has [leaderStartOffset, leaderEndOffset] and not the fetch offset.
+    /// The fetch offset is outside the leader's log, [leaderStartOffset, leaderEndOffset].
     record OutOfRange(long fetchId, long leaderStartOffset, long leaderEndOffset) implements FetchResult {}
 
     record Failed(long fetchId, Errors error) implements FetchResult {}

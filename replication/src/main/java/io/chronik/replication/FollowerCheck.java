@@ -3,9 +3,9 @@ package io.chronik.replication;
 import io.chronik.log.epoch.EpochEnd;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What a leader answers a follower's fetch with.
+/// The result of a leader's validation of a follower's fetch.
 public sealed interface FollowerCheck {
-    /// Records from `view`, up to the log's end, and its high watermark.
+    /// The fetch is valid. The follower gets records from `view` up to the log end offset, and its high watermark.
     record Serve(PartitionView view) implements FollowerCheck {}
 
     record Diverged(EpochEnd end, PartitionView view) implements FollowerCheck {}

@@ -1,6 +1,6 @@
 package io.chronik.replication;
 
-/// A follower's fetch, as the partition's leader sees it: everything below `fetchOffset` is durable at `replica`, whose
-/// process registered as `nodeEpoch`.
+/// A follower's fetch as the leader sees it. Everything below `fetchOffset` is durable on `replica`, and
+/// `nodeEpoch` is the broker epoch of the process that sent it.
 public record FollowerPosition(
         int replica, long nodeEpoch, int leaderEpoch, long fetchOffset, int lastFetchedEpoch, long logStartOffset) {}

@@ -7,28 +7,44 @@ import io.chronik.log.read.LogView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A follower in one leader epoch. It syncs what it has, fetches from where that ends, appends, syncs, and so on: its
-/// fetch offset is its durable end, and so its acknowledgement. Where its log is not its leader's it is cut. On the
-/// partition's lane.
+/// The follower role of a replica for one leader epoch. All methods run on the partition's lane.
+///
+/// ```
+///   SYNCING ──all durable──▶ FETCHING ──records appended, or log truncated──▶ SYNCING
+///                               ├──error──▶ WAITING ──backoff──▶ SYNCING
+///                               └──the leader lacks committed records──▶ STUCK
+/// ```
+///
+/// ## Invariants
+///
+/// - It fetches only when its whole log is durable. The leader takes the fetch offset as the acknowledgement of
+///   everything below it, so an acknowledgement survives a crash of this node (ADR 0005). This also applies to the
+///   first fetch, because the log may have unsynced records from an earlier role.
+/// - At most one fetch is outstanding. A result with any other fetch id is dropped, because the log may have
+///   changed since that fetch was sent.
+/// - Its high watermark never exceeds its own durable end offset.
+/// - It truncates where its leader epochs diverge from the leader's (KIP-595), not at its high watermark. It
+///   truncates below the high watermark only if there was an unclean election since that was learned. Otherwise it
+///   keeps its data and stops fetching until the next leader epoch.
 final class Following implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
     private static final long RETRY_FETCH_MS = 100;
     private static final long RETRY_APPEND_MS = 1_000;
-    private static final long NOTHING_ASKED = 0;
+    private static final long NO_FETCH = 0;
 
-    /// What it does now. It fetches only when everything that it has is durable: a fetch promises that.
     private enum State {
         SYNCING,
         FETCHING,
-        /// For a while, after a failure.
+        /// Backing off after a failure.
         WAITING,
-        /// The leader's log contradicts what was committed here: an operator has to decide.
+        /// The leader's log contradicts records that were committed here. An operator has to decide which is
+        /// right.
         STUCK
     }
 
     private final ReplicaState replica;
     private State state = State.SYNCING;
-    private long askedId = NOTHING_ASKED;
+    private long pendingFetchId = NO_FETCH;
     private long leaderHighWatermark;
     private long leaderStartOffset;
 
@@ -38,10 +54,10 @@ final class Following implements ReplicaRole {
 
     private void become(State next) {
         state = next;
-        askedId = NOTHING_ASKED;
+        pendingFetchId = NO_FETCH;
     }
 
-    // ---- Asking ----
+    // ---- Fetching ----
 
     void begin() {
         syncThenFetch();
@@ -53,29 +69,29 @@ final class Following implements ReplicaRole {
 
     private void syncThenFetch() {
         become(State.SYNCING);
-        if (replica.syncTheRest()) return;
+        if (replica.syncIfNeeded()) return;
         LogView durable = replica.log.view();
         learnHighWatermark(durable);
-        followStart();
+        adoptLogStartOffset();
         fetch(replica.log.view());
     }
 
-    /// Of what the leader has said to be committed, this replica can know what is durable here.
+    /// Adopts the leader's high watermark as far as the log is durable here.
     private void learnHighWatermark(LogView log) {
         long committed = Math.min(leaderHighWatermark, log.durableEndOffset());
         if (committed <= replica.highWatermark()) return;
         replica.commit(committed);
-        replica.tellListeners();
+        replica.notifyListeners();
     }
 
     private void fetch(LogView log) {
         Assignment assignment = replica.assignment();
         state = State.FETCHING;
-        askedId = replica.nextFetchId();
+        pendingFetchId = replica.nextFetchId();
         replica.peers.fetchNext(
                 replica.partition,
                 new FetchPoint(
-                        askedId,
+                        pendingFetchId,
                         assignment.leader(),
                         assignment.leaderEpoch(),
                         log.endOffset(),
@@ -84,7 +100,7 @@ final class Following implements ReplicaRole {
                         replica.highWatermark()));
     }
 
-    /// The epoch of the last record, -1 when there is none. (An epoch may have begun here without one.)
+    /// The leader epoch of the last record, or -1 if there is none. The log's latest epoch may have no records.
     private static int lastFetchedEpoch(LogView log) {
         return log.endOffset() > log.startOffset()
                 ? log.epochAt(log.endOffset() - 1).orElse(-1)
@@ -98,19 +114,19 @@ final class Following implements ReplicaRole {
         });
     }
 
-    /// Nothing is asked any more.
+    /// Stops fetching.
     void end() {
         replica.peers.stopFetching(replica.id);
     }
 
-    // ---- Answers ----
+    // ---- Fetch results ----
 
     void onFetched(FetchResult fetched) {
-        if (!isAnswer(fetched)) return;
+        if (!isCurrent(fetched)) return;
         try {
             switch (fetched) {
                 case FetchResult.Records records -> onRecords(records);
-                case FetchResult.Diverged(long id, int epoch, long end) -> cut(commonEnd(epoch, end));
+                case FetchResult.Diverged(long id, int epoch, long end) -> truncateTo(commonEnd(epoch, end));
                 case FetchResult.OutOfRange(long id, long leaderStart, long leaderEnd) ->
                     onOutOfRange(leaderStart, leaderEnd);
                 case FetchResult.Failed failed -> fetchLater(RETRY_FETCH_MS);
@@ -119,19 +135,19 @@ final class Following implements ReplicaRole {
             LOG.atWarn()
                     .addKeyValue("partition", replica.id)
                     .setCause(failure)
-                    .log("a follower's log did not take what was fetched");
+                    .log("a follower could not write to its log; retrying");
             fetchLater(RETRY_APPEND_MS);
         }
         replica.publish();
     }
 
-    /// An answer to anything else is late: what it says may be about records that are not here any more.
-    private boolean isAnswer(FetchResult fetched) {
-        return state == State.FETCHING && fetched.fetchId() == askedId;
+    /// Any other result is stale, and may refer to records that have since been truncated.
+    private boolean isCurrent(FetchResult fetched) {
+        return state == State.FETCHING && fetched.fetchId() == pendingFetchId;
     }
 
     private void onRecords(FetchResult.Records fetched) {
-        dropWhatIsGoneAtTheLeader(fetched);
+        restartIfLeaderStartsAtEnd(fetched);
         switch (replica.log.appendAsFollower(fetched.records(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
                 leaderHighWatermark = fetched.leaderHighWatermark();
@@ -144,15 +160,16 @@ final class Following implements ReplicaRole {
                         .addKeyValue("leader", replica.assignment().leader())
                         .addKeyValue("endOffset", replica.log.view().endOffset())
                         .addKeyValue("cause", why)
-                        .log("fetched records refused");
+                        .log("a follower rejected invalid records from its leader; retrying");
                 fetchLater(RETRY_APPEND_MS);
             }
         }
     }
 
-    /// The leader's log begins inside of a batch, and where this one ends: whether this one had that batch can't be
-    /// asked any more, and what it has instead ends inside of it, too.
-    private void dropWhatIsGoneAtTheLeader(FetchResult.Records fetched) {
+    /// Handles a leader whose log start offset is this log's end offset, inside a batch. The leader can no longer
+    /// tell whether this log has the same records there, and the batch overlaps this log's end, so the log is
+    /// emptied.
+    private void restartIfLeaderStartsAtEnd(FetchResult.Records fetched) {
         LogView own = replica.log.view();
         if (fetched.leaderStartOffset() < own.endOffset() || own.startOffset() == own.endOffset()) return;
         for (var batch : fetched.records().batches()) {
@@ -161,9 +178,9 @@ final class Following implements ReplicaRole {
         }
     }
 
-    /// As far as this replica knows records to be committed: readers begin at the start, and end at the high
-    /// watermark.
-    private void followStart() {
+    /// Adopts the leader's log start offset, but not beyond the local high watermark, which must stay within the
+    /// log.
+    private void adoptLogStartOffset() {
         long start = Math.min(leaderStartOffset, replica.highWatermark());
         if (start <= replica.log.view().startOffset()) return;
         try {
@@ -173,7 +190,7 @@ final class Following implements ReplicaRole {
             LOG.atWarn()
                     .addKeyValue("partition", replica.id)
                     .setCause(failure)
-                    .log("a follower's log does not begin where its leader's does yet");
+                    .log("a follower could not advance its log start offset; retrying");
         }
     }
 
@@ -183,14 +200,14 @@ final class Following implements ReplicaRole {
             replica.restartAt(leaderStart);
             syncThenFetch();
         } else {
-            cut(Math.min(leaderEnd, ownEnd));
+            truncateTo(Math.min(leaderEnd, ownEnd));
         }
     }
 
-    // ---- Cutting ----
+    // ---- Truncation ----
 
-    /// Where to cut the log when the leader says that its newest epoch that is not newer than our last one is `epoch`
-    /// and ends at `endOffset`: behind what both have of that epoch.
+    /// The truncation offset, given that the leader's epoch `epoch` ends at `endOffset`: the end of what both logs
+    /// have of that epoch.
     private long commonEnd(int epoch, long endOffset) {
         LogView log = replica.log.view();
         EpochEnd own = log.endOf(epoch);
@@ -198,7 +215,7 @@ final class Following implements ReplicaRole {
         return Math.max(log.startOffset(), Math.min(endOffset, ownEnd));
     }
 
-    private void cut(long endOffset) {
+    private void truncateTo(long endOffset) {
         int uncleanEpoch = replica.assignment().uncleanEpoch();
         if (endOffset < replica.highWatermark()) {
             if (uncleanEpoch <= replica.highWatermarkEpoch()) {
@@ -209,13 +226,14 @@ final class Following implements ReplicaRole {
         }
         LogView before = replica.log.view();
         if (endOffset < before.endOffset() && uncleanEpoch > before.lastEpoch()) {
-            // The high watermark that this replica knew may be some seconds old.
+            // These records may have been committed, because this replica's high watermark can be seconds old.
             LOG.atWarn()
                     .addKeyValue("partition", replica.id)
                     .addKeyValue("fromOffset", endOffset)
                     .addKeyValue("toOffset", before.endOffset())
                     .addKeyValue("uncleanEpoch", uncleanEpoch)
-                    .log("records are lost, committed or not: an unclean leader does not have them");
+                    .log(
+                            "truncating records that may have been committed: the leader from an unclean election does not have them");
         }
         replica.log.truncateTo(endOffset);
         long newEndOffset = replica.log.view().endOffset();
@@ -231,7 +249,7 @@ final class Following implements ReplicaRole {
                 .addKeyValue("fromOffset", fromOffset)
                 .addKeyValue("toOffset", toOffset)
                 .addKeyValue("uncleanEpoch", replica.assignment().uncleanEpoch())
-                .log("committed records are lost: an unclean leader does not have them");
+                .log("committed records are lost: the leader from an unclean election does not have them");
         replica.peers.onCommittedLost(replica.id, fromOffset, toOffset);
         replica.uncommit(fromOffset);
     }
@@ -244,6 +262,7 @@ final class Following implements ReplicaRole {
                 .addKeyValue("leaderEpoch", replica.assignment().leaderEpoch())
                 .addKeyValue("commonEndOffset", endOffset)
                 .addKeyValue("highWatermark", replica.highWatermark())
-                .log("the leader does not have what was committed here: this replica stays as it is");
+                .log(
+                        "the leader lacks records that were committed on this replica; it keeps its log, stops fetching and leaves the ISR");
     }
 }

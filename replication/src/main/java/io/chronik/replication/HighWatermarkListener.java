@@ -1,7 +1,7 @@
 package io.chronik.replication;
 
-/// Told on the partition's lane after its published view changed in a way that a waiting reader may care about: the
-/// high watermark moved, or the replica started or stopped leading. Must not block.
+/// Called on the partition's lane after a change that a waiting reader may care about, such as a new high watermark
+/// or a change of leadership. Must not block.
 @FunctionalInterface
 public interface HighWatermarkListener {
     void onChange(PartitionView view);

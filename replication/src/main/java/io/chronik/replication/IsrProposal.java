@@ -2,14 +2,14 @@ package io.chronik.replication;
 
 import java.util.List;
 
-/// A change of the in-sync set that a leader asks for, on the basis of (leaderEpoch, partitionEpoch): refused when the
-/// metadata has moved on (KIP-497). It takes effect when the metadata says so.
+/// An ISR change that a leader requests from the controller (AlterPartition, KIP-497). The controller rejects it
+/// unless `leaderEpoch` and `partitionEpoch` are still current. It takes effect when it arrives in the metadata.
 public record IsrProposal(long proposalId, int leaderEpoch, int partitionEpoch, List<Member> isr) {
     public IsrProposal {
         isr = List.copyOf(isr);
     }
 
-    /// `nodeEpoch`: of the process that was seen to fetch (KIP-841); -1 when it has not been seen.
+    /// `nodeEpoch` is the broker epoch from the replica's latest fetch (KIP-841), or -1 if it has not fetched.
     public record Member(int replica, long nodeEpoch) {}
 
     public List<Integer> replicas() {

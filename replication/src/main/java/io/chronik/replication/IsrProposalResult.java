@@ -2,14 +2,15 @@ package io.chronik.replication;
 
 import org.apache.kafka.common.protocol.Errors;
 
-/// What became of an [IsrProposal].
+/// The outcome of an [IsrProposal].
 public sealed interface IsrProposalResult {
-    /// An [Assignment] of that epoch or a later one will come, or has come.
+    /// The controller committed it. An [Assignment] with this partition epoch or a later one has arrived or will
+    /// arrive.
     record Committed(int partitionEpoch) implements IsrProposalResult {}
 
-    /// Not committed, and never will be.
+    /// The controller rejected it, and it will never be committed.
     record Rejected(Errors error) implements IsrProposalResult {}
 
-    /// No answer, or one that leaves it open: it may still be committed.
+    /// There was no response, or an ambiguous one. The proposal may still be committed.
     record Unknown() implements IsrProposalResult {}
 }

@@ -4,37 +4,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The in-sync set that a leader has asked the controller for: one at a time, and not again at once when nothing came
-/// of it. Pure, owned by the partition's lane.
+/// Decides when a leader proposes an ISR change: one proposal at a time, with a backoff after an unsuccessful one.
+/// It does no I/O and is owned by the partition's lane.
 final class IsrProposer {
-    private static final long ASK_AGAIN_MS = 500;
+    private static final long BACKOFF_MS = 500;
 
     private final ReplicaProgress progress;
 
-    /// Proposed, and not answered.
-    private Optional<IsrProposal> asked = Optional.empty();
+    /// The proposal whose outcome is not known yet.
+    private Optional<IsrProposal> inFlight = Optional.empty();
 
-    /// A proposal was committed in this partition epoch, which has not come yet.
+    /// The partition epoch in which the last proposal was committed. No new proposal is made until it has arrived.
     private int awaitedPartitionEpoch;
 
     private long lastProposalId;
 
-    /// After an answer that committed nothing: what led to it may go on for a while.
-    private long askAgainAtMs = Long.MIN_VALUE;
+    /// The end of the backoff. The cause of an unsuccessful proposal often persists for a while.
+    private long retryAtMs = Long.MIN_VALUE;
 
     IsrProposer(ReplicaProgress progress) {
         this.progress = progress;
     }
 
-    /// The metadata has news of the partition: what was refused before may be taken now.
+    /// The metadata has changed, so a proposal that was rejected may now succeed.
     void onAssigned() {
-        askAgainAtMs = Long.MIN_VALUE;
+        retryAtMs = Long.MIN_VALUE;
     }
 
-    /// What to ask for now, when the in-sync set should be another one and nothing is under way.
+    /// The next proposal, if the ISR should change and no proposal is in flight.
     Optional<IsrProposal> next(Assignment assignment, long maxLagMs, long nowMs) {
-        if (asked.isPresent() || assignment.partitionEpoch() < awaitedPartitionEpoch) return Optional.empty();
-        if (nowMs < askAgainAtMs) return Optional.empty();
+        if (inFlight.isPresent() || assignment.partitionEpoch() < awaitedPartitionEpoch) return Optional.empty();
+        if (nowMs < retryAtMs) return Optional.empty();
         List<Integer> desired = progress.desiredIsr(maxLagMs, nowMs);
         List<Integer> wanted =
                 desired.stream().filter(assignment.replicas()::contains).toList();
@@ -44,21 +44,21 @@ final class IsrProposer {
         IsrProposal proposal =
                 new IsrProposal(++lastProposalId, assignment.leaderEpoch(), assignment.partitionEpoch(), members);
         progress.propose(proposal);
-        asked = Optional.of(proposal);
-        return asked;
+        inFlight = Optional.of(proposal);
+        return inFlight;
     }
 
     /// Returns whether the high watermark moved.
-    boolean onAnswer(long proposalId, IsrProposalResult answer, long nowMs) {
-        if (asked.isEmpty() || asked.get().proposalId() != proposalId) return false;
-        asked = Optional.empty();
-        if (!(answer instanceof IsrProposalResult.Committed)) askAgainAtMs = nowMs + ASK_AGAIN_MS;
-        return switch (answer) {
+    boolean onResult(long proposalId, IsrProposalResult result, long nowMs) {
+        if (inFlight.isEmpty() || inFlight.get().proposalId() != proposalId) return false;
+        inFlight = Optional.empty();
+        if (!(result instanceof IsrProposalResult.Committed)) retryAtMs = nowMs + BACKOFF_MS;
+        return switch (result) {
             case IsrProposalResult.Committed(int partitionEpoch) -> {
                 awaitedPartitionEpoch = partitionEpoch;
                 yield false;
             }
-            case IsrProposalResult.Rejected refused -> progress.refuse(proposalId);
+            case IsrProposalResult.Rejected rejected -> progress.reject(proposalId);
             case IsrProposalResult.Unknown unknown -> false;
         };
     }

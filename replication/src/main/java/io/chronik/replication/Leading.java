@@ -14,23 +14,38 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A leader in one leader epoch: it appends, learns from its followers how far they are, moves the high watermark, and
-/// acknowledges. When the in-sync set should be another one it asks the controller. On the partition's lane.
+/// The leader role of a replica for one leader epoch. It appends, tracks the followers' progress, advances the high
+/// watermark, acknowledges producers, and proposes ISR changes. All methods run on the partition's lane.
+///
+/// ## Invariants
+///
+/// - `acks=1` is acknowledged when the leader's durable end offset covers the batch, and `acks=all` when the high
+///   watermark does. [ReplicaProgress] computes the high watermark from durable offsets only.
+/// - A duplicate is not acknowledged earlier than its original would be.
+/// - Every waiting append gets exactly one outcome: committed, timed out, too few replicas, or, when this role
+///   ends, not leader. No waiting append or follower progress carries over into another epoch.
+/// - A follower's fetch offset is recorded only if its leader epoch is current and its log has not diverged.
+///   Followers may copy records that are not durable on the leader yet.
+/// - A new leader's high watermark can be lower than what its predecessor acknowledged. [#servesLatest()] is false
+///   until it has reached the end offset that the log had at the election.
+///
+/// None of this state is stored. After a crash the replica gets a new leader epoch, and the high watermark is
+/// rebuilt from its checkpoint and the followers' fetches.
 final class Leading implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
     private static final int EXPIRY_CHECK_MS = 500;
 
-    /// A client that gives no time still waits for the disk, and learns that its records are there.
+    /// Even a request with a timeout of 0 waits this long, so that it can learn that its records are durable.
     private static final int MIN_WAIT_MS = 1_000;
 
     private final ReplicaState replica;
     private final long maxLagMs;
     private final ReplicaProgress progress;
-    private final IsrProposer proposedIsr;
+    private final IsrProposer proposer;
     private final PendingAcks leaderAcks = new PendingAcks();
     private final PendingAcks allAcks = new PendingAcks();
 
-    /// Where the log ended when this epoch began.
+    /// The log end offset when this epoch started.
     private final long electedEnd;
 
     Leading(ReplicaState replica, int minInSyncReplicas, long maxLagMs) {
@@ -46,7 +61,7 @@ final class Leading implements ReplicaRole {
                 electedEnd,
                 replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
-        this.proposedIsr = new IsrProposer(progress);
+        this.proposer = new IsrProposer(progress);
     }
 
     private int required(int minInSyncReplicas) {
@@ -55,22 +70,23 @@ final class Leading implements ReplicaRole {
 
     void begin() {
         Assignment assignment = replica.assignment();
-        if (assignment.uncleanEpoch() == assignment.leaderEpoch()) tellUnclean();
+        if (assignment.uncleanEpoch() == assignment.leaderEpoch()) logUncleanElection();
         advanceSelf();
-        replica.syncTheRest();
+        replica.syncIfNeeded();
     }
 
-    /// How far the others were is not known here: each tells it when it comes back.
-    private void tellUnclean() {
+    /// The leader does not know how much was lost. Each former ISR member logs that when it returns.
+    private void logUncleanElection() {
         LOG.atError()
                 .addKeyValue("partition", replica.id)
                 .addKeyValue("leaderEpoch", replica.assignment().leaderEpoch())
                 .addKeyValue("fromOffset", replica.log.view().endOffset())
                 .addKeyValue("highWatermark", replica.highWatermark())
-                .log("leads without having been in sync: what was committed from this offset on is lost");
+                .log(
+                        "unclean election: this replica became leader from outside the ISR, and committed records from this offset on are lost");
     }
 
-    /// Nobody is acknowledged by it any more.
+    /// Fails all waiting appends, because this role is ending.
     void end() {
         AppendOutcome notLeader = new AppendOutcome.NotLeader();
         leaderAcks.failAll(notLeader);
@@ -85,14 +101,14 @@ final class Leading implements ReplicaRole {
 
     void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
         if (lacksReplicas(acks)) {
-            // Before the answer: whoever has it may use the buffer again.
+            // Before the reply, after which the caller may reuse the buffer.
             replica.log.onRetriableRejection(records);
-            refuse(reply);
+            rejectForTooFewReplicas(reply);
         } else append(() -> appendToLog(records, Origin.CLIENT), acks, timeoutMs, reply);
     }
 
     void appendMarker(EndMarker marker, int transactionVersion, int timeoutMs, AppendReply reply) {
-        if (lacksReplicas(Acks.ALL)) refuse(reply);
+        if (lacksReplicas(Acks.ALL)) rejectForTooFewReplicas(reply);
         else append(() -> appendToLog(marker, transactionVersion), Acks.ALL, timeoutMs, reply);
     }
 
@@ -100,7 +116,7 @@ final class Leading implements ReplicaRole {
         return acks == Acks.ALL && !progress.hasEnoughInSync();
     }
 
-    private void refuse(AppendReply reply) {
+    private void rejectForTooFewReplicas(AppendReply reply) {
         reply.on(new AppendOutcome.NotEnoughReplicas(progress.isr().size(), progress.minInSync()));
     }
 
@@ -137,7 +153,7 @@ final class Leading implements ReplicaRole {
                 acknowledge(appended.endOffset(), acks, timeoutMs, outcome, reply);
             }
             case AppendResult.Duplicate duplicate -> {
-                // The original may still be on its way to the disk: a duplicate is not acknowledged before it.
+                // The original may not be durable yet, and a duplicate must not be acknowledged before it.
                 var outcome =
                         new AppendOutcome.Committed(duplicate.baseOffset(), duplicate.logAppendTimeMs(), logStart);
                 acknowledge(duplicate.endOffset(), acks, timeoutMs, outcome, reply);
@@ -160,10 +176,10 @@ final class Leading implements ReplicaRole {
     }
 
     private void afterAppend() {
-        advanceSelf(); // With relaxed durability the written end counts at once.
+        advanceSelf(); // Without fsync, written records are durable immediately.
         replica.publish();
         replica.requestSync();
-        replica.tellEndListeners();
+        replica.notifyEndListeners();
     }
 
     CoordinatorAppendResult appendAsCoordinator(MemoryRecords records) {
@@ -193,7 +209,7 @@ final class Leading implements ReplicaRole {
 
     // ---- Committing ----
 
-    /// What is durable here counts.
+    /// Applies the leader's own durable end offset.
     void advanceSelf() {
         long durableEnd = replica.log.view().durableEndOffset();
         boolean moved = progress.advanceSelf(durableEnd);
@@ -202,11 +218,11 @@ final class Leading implements ReplicaRole {
         else allAcks.completeUpTo(replica.highWatermark());
     }
 
-    /// The high watermark moved: change, publish, then tell.
+    /// The high watermark has advanced. Publishes it first, then completes appends and notifies listeners.
     private void onProgress() {
         replica.commit(progress.highWatermark());
         allAcks.completeUpTo(replica.highWatermark());
-        replica.tellListeners();
+        replica.notifyListeners();
     }
 
     void setMinInSync(int minInSyncReplicas) {
@@ -214,10 +230,10 @@ final class Leading implements ReplicaRole {
         advanceSelf();
     }
 
-    /// The same leader epoch goes on with another in-sync set.
+    /// The ISR or the replicas have changed within this leader epoch.
     void onAssigned() {
         Assignment assignment = replica.assignment();
-        proposedIsr.onAssigned();
+        proposer.onAssigned();
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
         if (progress.commit(assignment.isr(), assignment.partitionEpoch())) onProgress();
         if (!progress.hasEnoughInSync()) allAcks.failAll(tooFewInSync());
@@ -228,12 +244,12 @@ final class Leading implements ReplicaRole {
         return new AppendOutcome.NotEnoughReplicasAfterAppend(progress.isr().size(), progress.minInSync());
     }
 
-    /// Those who have waited for as long as they wanted are told so.
+    /// Fails the appends whose timeout has passed.
     void expire() {
         long nowMs = replica.lane.nowMs();
         leaderAcks.expire(nowMs, new AppendOutcome.TimedOut());
         allAcks.expire(nowMs, progress.hasEnoughInSync() ? new AppendOutcome.TimedOut() : tooFewInSync());
-        // Clients choose how long they wait: one that waits for weeks must not keep the others.
+        // Check at a fixed interval, so that an append with a very long timeout does not delay the others' expiry.
         if (!leaderAcks.isEmpty() || !allAcks.isEmpty()) replica.expireIn(EXPIRY_CHECK_MS);
     }
 
@@ -251,25 +267,25 @@ final class Leading implements ReplicaRole {
         long lowest = lowWatermark();
         progress.keepsFrom(position.replica(), position.logStartOffset());
         if (moved) onProgress();
-        else if (lowWatermark() > lowest) replica.tellListeners();
+        else if (lowWatermark() > lowest) replica.notifyListeners();
         if (!replica.assignment().isr().contains(position.replica())) proposeIsr();
         return new FollowerCheck.Serve(replica.view());
     }
 
-    /// Empty when the follower is answered from the log at `view`, and then its position counts.
+    /// Validates a follower's fetch. Empty if it is valid, in which case its position is recorded.
     private Optional<FollowerCheck> check(FollowerPosition position, PartitionView view) {
         Assignment assignment = replica.assignment();
-        if (position.leaderEpoch() < assignment.leaderEpoch()) return refused(Errors.FENCED_LEADER_EPOCH);
-        if (position.leaderEpoch() > assignment.leaderEpoch()) return refused(Errors.UNKNOWN_LEADER_EPOCH);
+        if (position.leaderEpoch() < assignment.leaderEpoch()) return rejected(Errors.FENCED_LEADER_EPOCH);
+        if (position.leaderEpoch() > assignment.leaderEpoch()) return rejected(Errors.UNKNOWN_LEADER_EPOCH);
         int follower = position.replica();
         if (follower == replica.self || !assignment.replicas().contains(follower)) {
-            return refused(Errors.NOT_LEADER_OR_FOLLOWER);
+            return rejected(Errors.NOT_LEADER_OR_FOLLOWER);
         }
-        if (progress.isStale(follower, position.nodeEpoch())) return refused(Errors.STALE_BROKER_EPOCH);
+        if (progress.isStale(follower, position.nodeEpoch())) return rejected(Errors.STALE_BROKER_EPOCH);
         LogView log = view.log();
         if (position.lastFetchedEpoch() >= 0) {
             EpochEnd end = log.endOf(position.lastFetchedEpoch());
-            if (end.equals(EpochEnd.UNDEFINED)) return refused(Errors.UNKNOWN_LEADER_EPOCH);
+            if (end.equals(EpochEnd.UNDEFINED)) return rejected(Errors.UNKNOWN_LEADER_EPOCH);
             if (end.epoch() != position.lastFetchedEpoch() || end.endOffset() < position.fetchOffset()) {
                 return Optional.of(new FollowerCheck.Diverged(end, view));
             }
@@ -279,7 +295,7 @@ final class Leading implements ReplicaRole {
         return Optional.empty();
     }
 
-    private static Optional<FollowerCheck> refused(Errors error) {
+    private static Optional<FollowerCheck> rejected(Errors error) {
         return Optional.of(new FollowerCheck.Rejected(error));
     }
 
@@ -288,12 +304,11 @@ final class Leading implements ReplicaRole {
     }
 
     void proposeIsr() {
-        proposedIsr
-                .next(replica.assignment(), maxLagMs, replica.lane.nowMs())
+        proposer.next(replica.assignment(), maxLagMs, replica.lane.nowMs())
                 .ifPresent(proposal -> replica.peers.proposeIsr(replica.partition, proposal));
     }
 
-    void onIsrAnswer(IsrProposal proposal, IsrProposalResult answer) {
-        if (proposedIsr.onAnswer(proposal.proposalId(), answer, replica.lane.nowMs())) onProgress();
+    void onIsrAnswer(IsrProposal proposal, IsrProposalResult result) {
+        if (proposer.onResult(proposal.proposalId(), result, replica.lane.nowMs())) onProgress();
     }
 }

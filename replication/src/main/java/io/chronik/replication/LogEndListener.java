@@ -1,6 +1,6 @@
 package io.chronik.replication;
 
-/// Told on the partition's lane that its log has grown: followers wait for that. Must not block.
+/// Called on the partition's lane after the leader has appended, which is what followers wait for. Must not block.
 public interface LogEndListener {
     void onLogEnd(PartitionView view);
 }

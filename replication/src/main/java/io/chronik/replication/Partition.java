@@ -12,25 +12,36 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/// One replica of one partition: the only object that changes its log and its role.
-///
-/// Every method but [#view()], [#lane()] and [#id()] runs on its lane. It acknowledges an append only when the
-/// promised copies are durable: after a sync, a follower's fetch, or news of the in-sync set.
+/// One replica of one partition, and the only object that changes its log and its role.
 ///
 /// ```
-///   Idle ──assign(leader = self)──▶ Leading        any ──assign(newer leader epoch)──▶ the role of that epoch, anew
+///   Idle ──assign(leader = self)──▶ Leading        any ──assign(newer leader epoch)──▶ that epoch's role
 ///   Idle ──assign(leader = other)─▶ Following      any ──assign(not a replica)───────▶ Idle
+///                                                  any ──close, delete───────────────▶ Closed
 /// ```
 ///
-/// What a leader does is in [Leading], what a follower does in [Following]; [ReplicaState] is what both work on.
+/// This class dispatches each call to the current role, [Leading] or [Following]. [ReplicaState] holds what
+/// outlives a role.
+///
+/// ## Invariants
+///
+/// - Every method except [#view()], [#lane()] and [#id()] runs on the partition's lane, so there are no locks.
+///   Other threads read the immutable [PartitionView], which is published before listeners are notified.
+/// - Assignments are applied in partition epoch order, and older ones are ignored. Each leader epoch gets a new
+///   role object, so no progress, proposal or waiting append survives a leader change.
+/// - An append is acknowledged only when the copies that `acks` requires are durable.
+/// - Safety depends on leader epochs and the committed ISR, never on time. Timeouts only decide when a follower
+///   leaves the ISR and how long a client waits.
+///
+/// After a crash, only the log and a possibly stale high watermark checkpoint remain. The replica starts as `Idle`
+/// and waits for an assignment.
 public final class Partition {
     private final ReplicaState replica;
     private final long maxLagMs;
     private int minInSyncReplicas;
 
-    /// `highWatermark`: what this replica knows to be committed; less than the truth does no harm. A follower that
-    /// has not had all of the leader's log for `maxLagMs` (`replica.lag.time.max.ms`) is proposed to leave the
-    /// in-sync set.
+    /// `highWatermark` is what this replica knows to be committed; a value that is too low is harmless. A follower
+    /// that has not caught up for `maxLagMs` (`replica.lag.time.max.ms`) is removed from the ISR.
     public Partition(
             TopicIdPartition id,
             int self,
@@ -55,12 +66,12 @@ public final class Partition {
         return replica.lane;
     }
 
-    /// The latest published state; any thread.
+    /// The latest published state. Any thread.
     public PartitionView view() {
         return replica.view();
     }
 
-    /// `listener` is told of every change from now on, and once of the present state.
+    /// Calls `listener` once with the current state, and then after every change.
     public void addListener(HighWatermarkListener listener) {
         replica.listeners().add(listener);
         listener.onChange(view());
@@ -70,7 +81,7 @@ public final class Partition {
         replica.listeners().remove(listener);
     }
 
-    /// `listener` is told of every append of this leader from now on.
+    /// Calls `listener` after every append as the leader.
     public void addEndListener(LogEndListener listener) {
         replica.endListeners().add(listener);
     }
@@ -81,7 +92,7 @@ public final class Partition {
 
     // ---- Roles ----
 
-    /// The metadata has changed this partition. Older news than what is known is ignored.
+    /// Applies the partition's new state from the metadata. An older state than the current one is ignored.
     public void assign(Assignment next) {
         Assignment before = replica.assignment();
         if (replica.isClosed() || next.partitionEpoch() <= before.partitionEpoch()) return;
@@ -92,7 +103,7 @@ public final class Partition {
         if (!sameRole) takeRole(next);
         else if (replica.role() instanceof Leading leading) leading.onAssigned();
         replica.publish();
-        replica.tellListeners();
+        replica.notifyListeners();
     }
 
     private void takeRole(Assignment assignment) {
@@ -125,7 +136,7 @@ public final class Partition {
         following.begin();
     }
 
-    /// Applies changed topic settings.
+    /// Applies changed topic configs.
     public void configure(LogSettings settings, int newMinInSyncReplicas) {
         if (replica.isClosed()) return;
         replica.log.configure(settings);
@@ -136,8 +147,8 @@ public final class Partition {
 
     // ---- Leading ----
 
-    /// Appends a client's batch and answers `reply` when it is as durable as `acks` asks, has failed, or `timeoutMs`
-    /// are over. The buffer of `records` is read before this returns and never after.
+    /// Appends a client's batch. Calls `reply` when the batch is as durable as `acks` requires, when the append
+    /// fails, or after `timeoutMs`. The buffer of `records` is not used after this returns.
     public void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
         if (replica.role() instanceof Leading leading) leading.append(records, acks, timeoutMs, reply);
         else {
@@ -146,25 +157,25 @@ public final class Partition {
         }
     }
 
-    /// Records that were refused before they came here: see [PartitionLog#onRetriableRejection]. In every role: this
-    /// replica
-    /// may lead when the next batch on the same connection comes.
+    /// Reports a batch that was rejected before it got here; see [PartitionLog#onRetriableRejection]. This applies
+    /// in every role, because the replica may be the leader by the time the producer's next batch arrives.
     public void onRetriableRejection(MemoryRecords records) {
         replica.log.onRetriableRejection(records);
     }
 
-    /// Appends a coordinator's batches. Returns the log's end offset (exclusive) after them, at once; the caller
-    /// learns of their durability from the high watermark.
+    /// Appends a coordinator's batches and immediately returns the new log end offset. The caller learns from the
+    /// high watermark when they are committed.
     ///
-    /// Only in the leader epoch that the coordinator is of. When its node leads again after others, it is
-    /// still up for a moment, and does not know what they have written.
+    /// The append fails unless the coordinator's `leaderEpoch` is current. When a node regains leadership, its old
+    /// coordinator can still be running for a moment, and does not know what the leaders in between have written.
     public CoordinatorAppendResult appendAsCoordinator(MemoryRecords records, int leaderEpoch) {
         return replica.role() instanceof Leading leading && replica.assignment().leaderEpoch() == leaderEpoch
                 ? leading.appendAsCoordinator(records)
                 : new CoordinatorAppendResult.NotLeader();
     }
 
-    /// The same for the end of a transaction: `transactionVersion` is that of the transaction's coordinator.
+    /// Like [#appendAsCoordinator], for a transaction marker. `transactionVersion` is the transaction
+    /// coordinator's.
     public CoordinatorAppendResult appendMarkerAsCoordinator(
             EndMarker marker, int transactionVersion, int leaderEpoch) {
         return replica.role() instanceof Leading leading && replica.assignment().leaderEpoch() == leaderEpoch
@@ -172,15 +183,15 @@ public final class Partition {
                 : new CoordinatorAppendResult.NotLeader();
     }
 
-    /// Appends the end of a transaction, and answers when it is committed.
+    /// Appends a transaction marker, and calls `reply` when it is committed.
     public void appendMarker(EndMarker marker, int transactionVersion, int timeoutMs, AppendReply reply) {
         if (replica.role() instanceof Leading leading) {
             leading.appendMarker(marker, transactionVersion, timeoutMs, reply);
         } else reply.on(new AppendOutcome.NotLeader());
     }
 
-    /// The coordinator of the producer's transaction has said that it may write here; it was asked when this
-    /// partition was as `asked` shows. False when that does not count any more. See
+    /// Records that the coordinator has verified this partition for the producer's transaction. `asked` is the view
+    /// from when the verification was requested. Returns false if the verification is out of date. See
     /// [PartitionLog#admitTransaction].
     public boolean admitTransaction(long producerId, short producerEpoch, boolean ownEpoch, PartitionView asked) {
         return replica.role() instanceof Leading
@@ -189,7 +200,7 @@ public final class Partition {
                         producerId, producerEpoch, ownEpoch, asked.log().endOffset());
     }
 
-    /// What became of a coordinator's append.
+    /// The result of a coordinator's append.
     public sealed interface CoordinatorAppendResult {
         record Appended(long endOffset) implements CoordinatorAppendResult {}
 
@@ -198,43 +209,44 @@ public final class Partition {
         record Failed(Errors error, String message) implements CoordinatorAppendResult {}
     }
 
-    /// A follower asks for what follows its position, which counts from now on unless it is refused. The records are
-    /// read from the view in the answer.
+    /// Validates a follower's fetch and, if it is valid, records the follower's position. The caller reads the
+    /// records from the view in the result.
     public FollowerCheck onFollowerFetch(FollowerPosition position) {
         return replica.role() instanceof Leading leading
                 ? leading.onFollowerFetch(position)
                 : new FollowerCheck.Rejected(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
-    /// Where the log begins on that in-sync replica where it begins first, as far as this leader knows; here, when
-    /// it does not lead. Listeners are told when it moves.
+    /// The lowest log start offset in the ISR as far as the leader knows, or the local one if this replica is not
+    /// the leader. Listeners are notified when it advances.
     public long lowWatermark() {
         return replica.role() instanceof Leading leading
                 ? leading.lowWatermark()
                 : replica.log.view().startOffset();
     }
 
-    /// Time has passed: asks for another in-sync set when a follower has been behind for too long, or may join.
+    /// Called periodically. Proposes an ISR change if a follower has lagged for too long or has caught up.
     public void checkIsr() {
         if (replica.role() instanceof Leading leading) leading.proposeIsr();
     }
 
-    /// What became of a proposal of this leader epoch; of an earlier one it is ignored.
-    public void onIsrProposalResult(IsrProposal proposal, IsrProposalResult answer) {
+    /// The outcome of an ISR proposal. It is ignored if the proposal is from an earlier leader epoch.
+    public void onIsrProposalResult(IsrProposal proposal, IsrProposalResult result) {
         if (proposal.leaderEpoch() != replica.assignment().leaderEpoch()) return;
-        if (replica.role() instanceof Leading leading) leading.onIsrAnswer(proposal, answer);
+        if (replica.role() instanceof Leading leading) leading.onIsrAnswer(proposal, result);
     }
 
     // ---- Following ----
 
-    /// The leader's answer. Blocks on the disk where the log has to be cut, which is rare.
+    /// Applies the leader's response to a fetch. Blocks on the disk in the rare case that the log must be
+    /// truncated.
     public void onFetched(FetchResult fetched) {
         if (replica.role() instanceof Following following) following.onFetched(fetched);
     }
 
-    // ---- What goes from the log ----
+    // ---- Deletion and compaction ----
 
-    /// DeleteRecords: everything below `offset` may go; -1 stands for the high watermark.
+    /// DeleteRecords: advances the log start offset to `offset`, where -1 means the high watermark.
     public DeleteRecordsResult deleteRecordsBefore(long offset) {
         if (!(replica.role() instanceof Leading)) return new DeleteRecordsResult.NotLeader();
         long highWatermark = replica.highWatermark();
@@ -247,11 +259,11 @@ public final class Partition {
             return new DeleteRecordsResult.StorageFailed(String.valueOf(failure.getMessage()));
         }
         replica.publish();
-        replica.tellListeners(); // Followers wait to hear where the log begins.
+        replica.notifyListeners(); // Followers wait for the new log start offset.
         return new DeleteRecordsResult.Deleted(replica.log.view().startOffset());
     }
 
-    /// What became of a DeleteRecords.
+    /// The result of a DeleteRecords.
     public sealed interface DeleteRecordsResult {
         record Deleted(long lowWatermark) implements DeleteRecordsResult {}
 
@@ -262,7 +274,7 @@ public final class Partition {
         record StorageFailed(String message) implements DeleteRecordsResult {}
     }
 
-    /// Retention: drops what the settings no longer keep. Returns the bytes freed.
+    /// Applies retention, and returns the bytes freed.
     public long deleteOldSegments() {
         if (replica.isClosed()) return 0;
         long freed = replica.log.deleteOldSegments(replica.highWatermark(), replica.wallClock.retentionNowMs());
@@ -275,14 +287,15 @@ public final class Partition {
         if (!replica.isClosed()) replica.log.forgetIdleProducers(replica.wallClock.retentionNowMs() - idleMs);
     }
 
-    /// Compaction, if one is due: to be run on a background thread and brought back to [#completeCompaction].
+    /// Prepares a compaction if one is due. The caller runs it on a background thread and passes it to
+    /// [#completeCompaction].
     public Optional<Compaction> prepareCompaction() {
         return replica.isClosed()
                 ? Optional.empty()
                 : replica.log.prepareCompaction(replica.highWatermark(), replica.wallClock.retentionNowMs());
     }
 
-    /// Takes what a compaction has made. Returns the bytes saved.
+    /// Applies a finished compaction, and returns the bytes saved.
     public long completeCompaction(Compaction compaction) {
         if (replica.isClosed()) return 0;
         long savedBytes = replica.log.completeCompaction(compaction);
@@ -290,25 +303,25 @@ public final class Partition {
         return savedBytes;
     }
 
-    // ---- The end ----
+    // ---- Closing ----
 
-    /// Stops leading and closes the log. What still waits is told that this node does not lead.
+    /// Ends the current role and closes the log. Waiting appends fail as not leader.
     public void close() {
         if (stop()) replica.log.close();
     }
 
-    /// As [#close()], and deletes the files.
+    /// Like [#close()], and deletes the files.
     public void delete() {
         if (stop()) replica.log.delete();
     }
 
-    /// False when it has stopped before.
+    /// Returns false if the partition is already closed.
     private boolean stop() {
         if (replica.isClosed()) return false;
         leaveRole();
         replica.become(new ReplicaRole.Closed());
         replica.publish();
-        replica.tellListeners();
+        replica.notifyListeners();
         replica.listeners().clear();
         replica.endListeners().clear();
         return true;

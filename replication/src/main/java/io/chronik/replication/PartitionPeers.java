@@ -2,19 +2,19 @@ package io.chronik.replication;
 
 import org.apache.kafka.common.TopicIdPartition;
 
-/// What a partition asks of other nodes. Called on its lane: hands over and returns, and never answers inside the call.
-/// Answers may be late, and may never come.
+/// A partition's requests to other nodes. The methods are called on its lane and must not block. A result is never
+/// delivered during the call, and may be late or never arrive.
 public interface PartitionPeers {
-    /// Asks the leader for what follows `point`; takes the place of an earlier point of this partition, and is asked
-    /// again over new connections until it is answered by [Partition#onFetched].
+    /// Fetches from the leader at `point`, replacing any earlier fetch of this partition. The fetch is retried over
+    /// new connections until its result is delivered to [Partition#onFetched].
     void fetchNext(Partition partition, FetchPoint point);
 
     void stopFetching(TopicIdPartition id);
 
-    /// Answered by [Partition#onIsrProposalResult], once.
+    /// Sends the proposal to the controller. Its outcome is delivered once to [Partition#onIsrProposalResult].
     void proposeIsr(Partition partition, IsrProposal proposal);
 
-    /// Records [fromOffset, toOffset) were committed as far as this replica knew, and its leader does not have them: an
-    /// unclean election has lost them. For whoever counts.
+    /// For metrics: an unclean election has lost the records [fromOffset, toOffset), which this replica knew to be
+    /// committed.
     default void onCommittedLost(TopicIdPartition id, long fromOffset, long toOffset) {}
 }

@@ -3,16 +3,17 @@ package io.chronik.replication;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 
-/// What others may see of a partition replica: an immutable state, published by its lane after each change.
-/// `highWatermark` (exclusive) bounds what consumers may read, `lso` what those may who want decided records
-/// only. `servesLatest`: a leader's high watermark has reached the end that its log had when it was elected; before
-/// that it may be behind what was acknowledged by the leader before it.
+/// The immutable state of a replica, which its lane publishes after each change for other threads.
+///
+/// Consumers may read below `highWatermark`, and `read_committed` consumers below `lso`, the last stable offset.
+/// `servesLatest` is true once a leader's high watermark has reached the end offset that its log had at the
+/// election. Before that, the high watermark may be lower than what the previous leader acknowledged.
 public record PartitionView(
         Assignment assignment, Role role, long highWatermark, LastStableOffset lso, boolean servesLatest, LogView log) {
     public enum Role {
         LEADING,
         FOLLOWING,
-        /// The metadata has not spoken yet, or there is no leader, or this node is no replica.
+        /// No metadata has arrived yet, the partition has no leader, or this node is not a replica.
         IDLE
     }
 

@@ -3,14 +3,15 @@ package io.chronik.replication;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 
-/// Replies that wait for an offset, in offset order. Owned by its partition's lane.
+/// The appends that wait for an offset to become durable or committed, in offset order. Owned by the partition's
+/// lane.
 final class PendingAcks {
     private record Waiting(long endOffset, long deadlineMs, AppendOutcome.Committed outcome, AppendReply reply) {}
 
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
 
-    /// Releases `reply` with `outcome` once everything below `endOffset` (exclusive) counts. A duplicate may ask for
-    /// less than the tail already does; it then waits for the tail, which is late but never early.
+    /// Calls `reply` with `outcome` once [#completeUpTo] reaches `endOffset`. A duplicate can have a lower offset
+    /// than the last entry. It then waits for that entry, which is late but never early.
     void add(long endOffset, long deadlineMs, AppendOutcome.Committed outcome, AppendReply reply) {
         Waiting last = queue.peekLast();
         long waitFor = last == null ? endOffset : Math.max(endOffset, last.endOffset);
@@ -24,7 +25,7 @@ final class PendingAcks {
         }
     }
 
-    /// Ends the waits that are over. The records stay in the log.
+    /// Fails the appends whose deadline has passed. Their records stay in the log.
     void expire(long nowMs, AppendOutcome outcome) {
         for (Iterator<Waiting> waits = queue.iterator(); waits.hasNext(); ) {
             Waiting waiting = waits.next();
@@ -34,7 +35,7 @@ final class PendingAcks {
         }
     }
 
-    /// None of these will be confirmed here; whether their records survive is not known.
+    /// Fails all waiting appends. Their records may or may not survive.
     void failAll(AppendOutcome outcome) {
         while (!queue.isEmpty()) {
             Waiting next = queue.remove();

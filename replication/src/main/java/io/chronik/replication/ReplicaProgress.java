@@ -6,22 +6,34 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The leader's knowledge of how far each replica has *durably* got, the high watermark that follows from it, and the
-/// in-sync set that the leader would like to have. Written bytes that are not synced never count.
+/// The leader's record of how far each replica has *durably* replicated, and the high watermark and desired ISR
+/// that follow from it. It does no I/O, is owned by the partition's lane, and is created anew for each leader
+/// epoch.
 ///
-/// Pure and owned by the partition's lane; made anew for each leader epoch.
+/// ## Invariants
+///
+/// - The high watermark never decreases. It advances to the lowest durable end offset in the committed ISR *and* in
+///   every proposed ISR that may still be committed (Kafka's "maximal ISR", KIP-497). So whichever ISR the
+///   controller elects the next leader from, that leader has every committed record.
+/// - It does not advance while the ISR is smaller than `min.insync.replicas`.
+/// - A follower's offset is 0 until it has fetched in this epoch. It returns to 0 when the follower restarts or may
+///   have been removed as a replica, because it may then have lost its data.
+/// - A follower may join the ISR only when it has everything below both the high watermark and the start of this
+///   leader epoch. The second condition matters because a new leader's high watermark can be stale.
+/// - A follower leaves the desired ISR when it has not caught up for `replica.lag.time.max.ms`. It counts as caught
+///   up at a fetch if that fetch, or the next one, reaches the leader's end offset of that moment.
 final class ReplicaProgress {
     private static final long NEVER = Long.MIN_VALUE / 2;
     private static final long UNKNOWN_EPOCH = -1;
 
     private final int self;
 
-    /// A replica that joins the in-sync set has at least what the leader had when its epoch began.
+    /// The leader's log end offset when this epoch started.
     private final long epochStartOffset;
 
     private final Map<Integer, Follower> followers = new TreeMap<>();
 
-    /// May have been committed, or may still be.
+    /// The proposals that may have been committed, or may still be.
     private final List<IsrProposal> open = new ArrayList<>();
 
     private int assignedEpoch = -1;
@@ -36,17 +48,17 @@ final class ReplicaProgress {
         private long startOffset;
         private long fetchedMs = NEVER;
 
-        /// Where the leader's log ended at the last fetch.
+        /// The leader's log end offset at the last fetch.
         private long leaderEnd = Long.MAX_VALUE;
 
-        /// When it last had all that the leader had.
+        /// The last time at which the follower had the leader's whole log.
         private long caughtUpMs;
 
         Follower(long caughtUpMs) {
             this.caughtUpMs = caughtUpMs;
         }
 
-        /// What it has said does not count any more.
+        /// Forgets the follower's progress.
         void startOver() {
             durableEnd = 0;
             startOffset = 0;
@@ -55,8 +67,8 @@ final class ReplicaProgress {
         }
     }
 
-    /// `highWatermark`: where this replica knew it to be when it was elected; it never moves back. The in-sync replicas
-    /// count as caught up at `nowMs`; of nobody it is known how far they are.
+    /// `highWatermark` is the replica's value at its election. The members of `isr` are considered caught up at
+    /// `nowMs`, but their offsets are unknown.
     ReplicaProgress(int self, List<Integer> isr, int minInSync, long highWatermark, long epochStartOffset, long nowMs) {
         this.self = self;
         this.isr = List.copyOf(isr);
@@ -66,24 +78,24 @@ final class ReplicaProgress {
         for (int replica : isr) if (replica != self) followers.put(replica, new Follower(nowMs));
     }
 
-    /// This node holds everything below `endOffset` durably. Returns whether the high watermark moved.
+    /// Everything below `endOffset` is durable on the leader. Returns whether the high watermark advanced.
     boolean advanceSelf(long endOffset) {
         ownDurableEnd = Math.max(ownDurableEnd, endOffset);
         return moveHighWatermark();
     }
 
-    /// A newer process of `replica` has asked before.
+    /// Whether `replica` has already fetched with a newer broker epoch.
     boolean isStale(int replica, long nodeEpoch) {
         Follower known = followers.get(replica);
         return known != null && nodeEpoch < known.nodeEpoch;
     }
 
-    /// `replica` asked for what follows `endOffset`: it holds everything below durably. The leader's log ends at
-    /// `leaderEnd`. Returns whether the high watermark moved.
+    /// `replica` has fetched from `endOffset`, so everything below is durable there. `leaderEnd` is the leader's
+    /// log end offset. Returns whether the high watermark advanced.
     boolean advance(int replica, long nodeEpoch, long endOffset, long leaderEnd, long nowMs) {
         Follower follower = followers.computeIfAbsent(replica, _ -> new Follower(NEVER));
         if (nodeEpoch > follower.nodeEpoch) {
-            // Another process, with perhaps another disk.
+            // The follower has restarted, possibly with another disk.
             follower.nodeEpoch = nodeEpoch;
             follower.startOver();
         }
@@ -96,13 +108,13 @@ final class ReplicaProgress {
         return moveHighWatermark();
     }
 
-    /// `replica`, which has just advanced, keeps what begins at `startOffset`.
+    /// Records the log start offset of `replica`. Call after [#advance].
     void keepsFrom(int replica, long startOffset) {
         Follower follower = followers.get(replica);
         if (follower != null) follower.startOffset = startOffset;
     }
 
-    /// What begins below is gone from every in-sync replica; `ownStartOffset` is where this one's log begins.
+    /// The lowest log start offset in the ISR. `ownStartOffset` is the leader's.
     long lowWatermark(long ownStartOffset) {
         long lowest = ownStartOffset;
         for (int replica : isr) {
@@ -113,20 +125,21 @@ final class ReplicaProgress {
         return lowest;
     }
 
-    /// Until it is known what became of it, both the committed and the proposed set must hold a record (KIP-497).
+    /// Until the proposal's outcome is known, a record is committed only when both the current and the proposed ISR
+    /// have it.
     void propose(IsrProposal proposal) {
         open.add(proposal);
     }
 
-    /// The proposal will never be committed. Returns whether the high watermark moved.
-    boolean refuse(long proposalId) {
+    /// The proposal will never be committed. Returns whether the high watermark advanced.
+    boolean reject(long proposalId) {
         open.removeIf(proposal -> proposal.proposalId() == proposalId);
         return moveHighWatermark();
     }
 
-    /// The partition has these replicas in `partitionEpoch`, some of them in sync. Who was none for a while has
-    /// deleted what it had, so what it said then does not count. When an epoch in between was not seen here,
-    /// that may be anybody who is not in sync.
+    /// Applies the replica set of `partitionEpoch`. A node that was removed as a replica has deleted its log, so
+    /// its progress is forgotten. If a partition epoch was skipped, that may have happened to any follower outside
+    /// the ISR.
     void assign(List<Integer> replicas, List<Integer> inSync, int partitionEpoch) {
         boolean missed = partitionEpoch > assignedEpoch + 1;
         assignedEpoch = partitionEpoch;
@@ -135,12 +148,12 @@ final class ReplicaProgress {
         });
     }
 
-    /// The controller committed another in-sync set, in `partitionEpoch`: what was proposed on an earlier basis is
-    /// decided. Returns whether the high watermark moved.
+    /// Applies the ISR that the controller committed in `partitionEpoch`, which also settles all proposals based on
+    /// earlier epochs. Returns whether the high watermark advanced.
     boolean commit(List<Integer> newIsr, int partitionEpoch) {
         for (int replica : newIsr) {
             Follower follower = followers.get(replica);
-            // Whoever has just joined has as long as the others to catch up.
+            // A follower that has just joined gets the full lag time to catch up.
             if (follower != null && !isr.contains(replica)) {
                 follower.caughtUpMs = Math.max(follower.caughtUpMs, follower.fetchedMs);
             }
@@ -150,14 +163,14 @@ final class ReplicaProgress {
         return moveHighWatermark();
     }
 
-    /// Returns whether the high watermark moved.
+    /// Returns whether the high watermark advanced.
     boolean setMinInSync(int changed) {
         minInSync = changed;
         return moveHighWatermark();
     }
 
-    /// The in-sync set that the leader would like to have now, ascending: who has been caught up within `maxLagMs`, and
-    /// who has all that may be committed, and all that the leader began with, and still fetches.
+    /// The ISR that the leader wants now, sorted: the members that have caught up within `maxLagMs`, and the other
+    /// followers that have fetched within that time and may join.
     List<Integer> desiredIsr(long maxLagMs, long nowMs) {
         TreeSet<Integer> desired = new TreeSet<>();
         desired.add(self);
@@ -173,7 +186,7 @@ final class ReplicaProgress {
         return follower.durableEnd >= highWatermark && follower.durableEnd >= epochStartOffset;
     }
 
-    /// -1 when it has not fetched in this epoch.
+    /// The follower's broker epoch, or -1 if it has not fetched in this leader epoch.
     long nodeEpoch(int replica) {
         Follower follower = followers.get(replica);
         return follower == null ? UNKNOWN_EPOCH : follower.nodeEpoch;

@@ -1,10 +1,10 @@
 package io.chronik.replication;
 
-/// What a replica does in one leader epoch. What it knows for that epoch alone is in here, and ends with it.
+/// The role of a replica in one leader epoch. It holds the state that is valid only for that epoch.
 sealed interface ReplicaRole permits ReplicaRole.Idle, ReplicaRole.Closed, Leading, Following {
-    /// Waiting for the metadata, or without a leader, or not a replica.
+    /// No metadata has arrived yet, the partition has no leader, or this node is not a replica.
     record Idle() implements ReplicaRole {}
 
-    /// For good.
+    /// The final state.
     record Closed() implements ReplicaRole {}
 }

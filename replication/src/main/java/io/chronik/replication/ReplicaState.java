@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// What a replica has in every role: its log, what the metadata says of it, how far it knows its records to be
-/// committed, and who hears of that. The [Partition] owns it, and lends it to the [ReplicaRole] that it has now. On the
-/// partition's lane, but for [#view()].
+/// The state that a replica has in every role: its log, its assignment, its high watermark and its listeners. The
+/// [Partition] owns it and shares it with its current [ReplicaRole]. Used on the partition's lane, except for
+/// [#view()].
 final class ReplicaState {
     final Partition partition;
     final TopicIdPartition id;
@@ -29,7 +29,7 @@ final class ReplicaState {
     private ReplicaRole role = new ReplicaRole.Idle();
     private long highWatermark;
 
-    /// The leader epoch in which the high watermark was last learnt.
+    /// The leader epoch in which the high watermark last advanced.
     private int highWatermarkEpoch;
 
     private long lastFetchId;
@@ -79,12 +79,12 @@ final class ReplicaState {
         return role instanceof ReplicaRole.Closed;
     }
 
-    /// No other question of this replica has this id: an answer may come when another role has asked since.
+    /// Unique across roles, because a result can arrive after a later role has sent a fetch of its own.
     long nextFetchId() {
         return ++lastFetchId;
     }
 
-    /// Has the leader look in `delayMs`, or earlier, whose time to wait is over.
+    /// Schedules the leader's check for expired appends in at most `delayMs`.
     void expireIn(int delayMs) {
         long dueMs = lane.nowMs() + delayMs;
         if (dueMs >= nextExpiryMs) return;
@@ -95,10 +95,10 @@ final class ReplicaState {
         });
     }
 
-    // ---- Durable ----
+    // ---- Durability ----
 
-    /// Asks for a sync of what is not durable. False when there is nothing.
-    boolean syncTheRest() {
+    /// Requests a sync if part of the log is not durable. Returns false if all of it is.
+    boolean syncIfNeeded() {
         LogView now = log.view();
         if (now.durableEndOffset() >= now.endOffset()) return false;
         requestSync();
@@ -109,7 +109,7 @@ final class ReplicaState {
         syncer.requestSync(syncClient);
     }
 
-    /// On a syncer thread: what a round has to make durable.
+    /// Called on a syncer thread.
     private final class SyncClient implements DiskSyncer.Client {
         @Override
         public SyncTask syncTask() {
@@ -130,7 +130,7 @@ final class ReplicaState {
         if (role instanceof Following following) following.onSynced();
     }
 
-    // ---- Committed ----
+    // ---- High watermark ----
 
     long highWatermark() {
         return highWatermark;
@@ -140,25 +140,25 @@ final class ReplicaState {
         return highWatermarkEpoch;
     }
 
-    /// Everything below `endOffset` is committed, as this leader epoch has shown. Published; nobody is told yet.
+    /// Advances the high watermark and publishes it, without notifying listeners.
     void commit(long endOffset) {
         highWatermark = endOffset;
         highWatermarkEpoch = assignment.leaderEpoch();
         publish();
     }
 
-    /// What was committed from `endOffset` on is not here any more.
+    /// Lowers the high watermark to at most `endOffset` after a truncation.
     void uncommit(long endOffset) {
         highWatermark = Math.min(highWatermark, endOffset);
     }
 
-    /// Drops all that the log has: it begins at `offset`, and what was below is committed and gone.
+    /// Empties the log and starts it at `offset`. Everything below was committed and has been deleted.
     void restartAt(long offset) {
         log.restartAt(offset);
         highWatermark = Math.max(highWatermark, offset);
     }
 
-    // ---- Seen by others ----
+    // ---- Publishing ----
 
     PartitionView view() {
         return view;
@@ -184,7 +184,7 @@ final class ReplicaState {
         return listeners;
     }
 
-    void tellListeners() {
+    void notifyListeners() {
         if (listeners.isEmpty()) return;
         for (HighWatermarkListener listener : List.copyOf(listeners)) listener.onChange(view);
     }
@@ -193,7 +193,7 @@ final class ReplicaState {
         return endListeners;
     }
 
-    void tellEndListeners() {
+    void notifyEndListeners() {
         if (endListeners.isEmpty()) return;
         for (LogEndListener listener : List.copyOf(endListeners)) listener.onLogEnd(view);
     }

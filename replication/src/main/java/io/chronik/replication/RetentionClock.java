@@ -1,34 +1,35 @@
 package io.chronik.replication;
 
-/// What the wall clock says, but for a jump ahead: that is believed when it has lasted for an hour. A clock that is a
-/// year ahead for a minute would make all records old at once. Until then time goes on from before the jump. One that
-/// goes back is believed at once, since nothing is deleted too early for it. One thread at a time.
+/// The wall clock as retention and compaction see it. A clock that is a year ahead for one minute would expire all
+/// records at once, so a forward jump is accepted only after it has lasted for an hour. Until then, time continues
+/// from before the jump. A backward jump is accepted immediately, since it cannot delete anything early. Not
+/// thread-safe.
 public final class RetentionClock {
     static final long TOLERATED_MS = 60_000;
     static final long DOUBT_MS = 3_600_000;
     private static final long NEVER = Long.MIN_VALUE;
 
-    /// Wall clock less steady time.
-    private long believedOffsetMs;
+    /// The accepted difference between wall-clock time and monotonic time.
+    private long acceptedOffsetMs;
 
-    private long doubtedSinceMs = NEVER;
+    private long jumpedAtMs = NEVER;
 
-    /// `steadyMs` is a time that never jumps, whatever it began with.
+    /// `steadyMs` is monotonic time with any origin.
     public RetentionClock(long wallMs, long steadyMs) {
-        believedOffsetMs = wallMs - steadyMs;
+        acceptedOffsetMs = wallMs - steadyMs;
     }
 
     public long at(long wallMs, long steadyMs) {
         long offsetMs = wallMs - steadyMs;
-        if (offsetMs - believedOffsetMs <= TOLERATED_MS) {
-            doubtedSinceMs = NEVER;
-            believedOffsetMs = offsetMs;
-        } else if (doubtedSinceMs == NEVER) {
-            doubtedSinceMs = steadyMs;
-        } else if (steadyMs - doubtedSinceMs >= DOUBT_MS) {
-            doubtedSinceMs = NEVER;
-            believedOffsetMs = offsetMs;
+        if (offsetMs - acceptedOffsetMs <= TOLERATED_MS) {
+            jumpedAtMs = NEVER;
+            acceptedOffsetMs = offsetMs;
+        } else if (jumpedAtMs == NEVER) {
+            jumpedAtMs = steadyMs;
+        } else if (steadyMs - jumpedAtMs >= DOUBT_MS) {
+            jumpedAtMs = NEVER;
+            acceptedOffsetMs = offsetMs;
         }
-        return steadyMs + believedOffsetMs;
+        return steadyMs + acceptedOffsetMs;
     }
 }

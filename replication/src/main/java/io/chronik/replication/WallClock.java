@@ -6,7 +6,7 @@ public interface WallClock {
     /// Milliseconds since the epoch.
     long nowMs();
 
-    /// The same for what is deleted when it is old, which can't be taken back: see [RetentionClock].
+    /// The time for retention and compaction, whose deletions cannot be undone. See [RetentionClock].
     default long retentionNowMs() {
         return nowMs();
     }

@@ -1,9 +1,11 @@
-/// What is decided about one partition: who leads, how far each replica has durably got, what may be acknowledged.
+/// The replication protocol for one partition: the leader and follower roles, the ISR (in-sync replicas), the high
+/// watermark, and when an append is acknowledged.
 ///
-/// Start reading at [Partition][io.chronik.replication.Partition], the owner of a replica's log, leader or follower. It
-/// does no I/O of its own: what it asks of other nodes goes through
-/// [PartitionPeers][io.chronik.replication.PartitionPeers], it appends to a [PartitionLog][io.chronik.log.PartitionLog]
-/// and asks a [DiskSyncer][io.chronik.log.sync.DiskSyncer].
+/// Start reading at [Partition], then [Leading] with [ReplicaProgress], and then [Following].
+///
+/// The package does no I/O and has no threads or clocks of its own, so the simulator runs it unchanged. It appends
+/// to a [PartitionLog][io.chronik.log.PartitionLog], requests fsyncs from a
+/// [DiskSyncer][io.chronik.log.sync.DiskSyncer], and reaches other nodes through [PartitionPeers].
 @NullMarked
 package io.chronik.replication;
 

@@ -19,7 +19,7 @@ class IsrProposerTest {
         IsrProposal asked = proposed.next(assignment, MAX_LAG_MS, 0).orElseThrow();
 
         // When
-        boolean moved = proposed.onAnswer(
+        boolean moved = proposed.onResult(
                 asked.proposalId() + 1, new IsrProposalResult.Rejected(Errors.INVALID_UPDATE_VERSION), 0);
 
         // Then

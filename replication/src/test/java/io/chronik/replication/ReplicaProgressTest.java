@@ -169,7 +169,7 @@ class ReplicaProgressTest {
         progress.advanceSelf(10);
 
         // When
-        boolean moved = progress.refuse(1);
+        boolean moved = progress.reject(1);
 
         // Then
         assertThat(moved).isTrue();

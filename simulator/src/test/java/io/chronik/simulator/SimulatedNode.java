@@ -235,7 +235,8 @@ public final class SimulatedNode {
                     () -> cluster.time().nowMs(),
                     cluster.topics(),
                     this,
-                    MAX_LAG_MS, MemoryPool::unlimited);
+                    MAX_LAG_MS,
+                    MemoryPool::unlimited);
             this.clientApis = cluster.topics().hasCoordinators()
                     ? ClientApis.of(id, process, member.metadata(registry), registry, cluster.topics(), peers)
                     : ClientApis.none();

@@ -33,15 +33,18 @@ class LauncherNamesTest {
         List<MatchResult> classes = METHODS.matcher(loop.group(1)).results().toList();
         assertThat(classes).isNotEmpty();
         for (MatchResult named : classes) {
-            assertThat(methodsOf(loop.group(2) + named.group(1))).contains(named.group(2).split(",", -1));
+            assertThat(methodsOf(loop.group(2) + named.group(1)))
+                    .contains(named.group(2).split(",", -1));
         }
     }
 
     @Test
     void everyMainClassExists() throws IOException, ClassNotFoundException {
-        List<MatchResult> classes = MAIN_CLASS.matcher(Files.readString(LAUNCHER)).results().toList();
+        List<MatchResult> classes =
+                MAIN_CLASS.matcher(Files.readString(LAUNCHER)).results().toList();
         assertThat(classes).map(named -> named.group(1)).contains("cli.Chronik").hasSizeGreaterThan(2);
-        for (MatchResult named : classes) assertThat(methodsOf("io.chronik." + named.group(1))).contains("main");
+        for (MatchResult named : classes)
+            assertThat(methodsOf("io.chronik." + named.group(1))).contains("main");
     }
 
     private static List<String> methodsOf(String className) throws ClassNotFoundException {

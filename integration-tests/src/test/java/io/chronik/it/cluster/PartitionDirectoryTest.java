@@ -27,7 +27,8 @@ class PartitionDirectoryTest extends ClusterTestBase {
     private static final int PARTITIONS = 12;
 
     private static final int RECORDS = 600;
-    private static final Pattern GIVEN_UP = Pattern.compile("it is given up.* partition=\\S+-([0-9]+)");
+    private static final Pattern GIVEN_UP =
+            Pattern.compile("is then copied again from the leader.* partition=\\S+-([0-9]+)");
 
     /// Each test harms a topic of its own.
     @Override

@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Reads and patches the header of a v2 record batch in place, without objects.
+/// Reads and patches the header of a v2 record batch in place, without allocating.
 ///
 ///     baseOffset int64 | batchLength int32 | partitionLeaderEpoch int32 | magic int8 | crc int32 | attributes int16
 ///     | lastOffsetDelta int32 | baseTimestamp int64 | maxTimestamp int64 | producerId int64 | producerEpoch int16
 ///     | baseSequence int32 | recordCount int32 | records
 ///
 /// batchLength counts everything after itself. crc is the CRC-32C of everything from `attributes` to the end, so
-/// base offset and leader epoch can be assigned without touching it.
+/// the base offset and the leader epoch can be assigned without recomputing it.
 public final class BatchHeader {
     static final byte CURRENT_MAGIC = RecordBatch.MAGIC_VALUE_V2;
     public static final int SIZE = 61;
@@ -44,7 +44,7 @@ public final class BatchHeader {
         return buffer.getLong(at);
     }
 
-    /// Bytes of the whole batch; a long because a damaged length can be anything.
+    /// The size of the whole batch. It is a long because a corrupt length field can hold any value.
     public static long sizeBytes(ByteBuffer buffer, int at) {
         return (long) LENGTH_END + buffer.getInt(at + LENGTH_AT);
     }
@@ -122,12 +122,12 @@ public final class BatchHeader {
         return buffer.getInt(at + RECORD_COUNT_AT);
     }
 
-    /// Whether the stored checksum is that of the bytes. The whole batch must lie inside the buffer's limit.
+    /// Whether the stored CRC matches the bytes. The whole batch must be within the buffer's limit.
     public static boolean hasValidCrc(ByteBuffer buffer, int at) {
         return buffer.getInt(at + CRC_AT) == computeCrc(buffer, at);
     }
 
-    /// Whether the header alone can be that of a batch: a length that holds a header, magic 2, a range of offsets.
+    /// Checks what the header alone allows: a large enough length, magic 2, and valid offsets and leader epoch.
     public static boolean isPlausible(ByteBuffer buffer, int at) {
         return sizeBytes(buffer, at) >= SIZE
                 && magic(buffer, at) == CURRENT_MAGIC
@@ -136,20 +136,21 @@ public final class BatchHeader {
                 && leaderEpoch(buffer, at) >= RecordBatch.NO_PARTITION_LEADER_EPOCH;
     }
 
-    /// Whether a header that can be one is at `at`, with all of its batch before the limit.
+    /// Whether there is a plausible header at `at` whose batch ends within the buffer's limit.
     public static boolean isWhole(ByteBuffer batches, int at) {
         int left = batches.limit() - at;
         return left >= SIZE && isPlausible(batches, at) && sizeBytes(batches, at) <= left;
     }
 
-    /// Where the last of some whole batches begins.
+    /// The position of the last batch in a buffer of complete batches.
     public static int lastBatch(ByteBuffer batches) {
         int at = batches.position();
         while (at + sizeBytes(batches, at) < batches.limit()) at += (int) sizeBytes(batches, at);
         return at;
     }
 
-    /// Places some whole batches in the log, from `baseOffset` on. Their checksums stay valid.
+    /// Assigns consecutive offsets from `baseOffset`, and the leader epoch, to complete batches. Their CRCs stay
+    /// valid.
     public static void assign(ByteBuffer batches, long baseOffset, int leaderEpoch) {
         long offset = baseOffset;
         for (int at = batches.position(); at < batches.limit(); at += (int) sizeBytes(batches, at)) {
@@ -159,7 +160,7 @@ public final class BatchHeader {
         }
     }
 
-    /// Sets what the leader decides about time, and the checksum with it.
+    /// Sets the timestamp type and the maximum timestamp, and recomputes the CRC.
     public static void stamp(ByteBuffer buffer, int at, boolean logAppendTime, long maxTimestamp) {
         int attributes = attributes(buffer, at) & ~LOG_APPEND_TIME_FLAG;
         buffer.putShort(at + ATTRIBUTES_AT, (short) (logAppendTime ? attributes | LOG_APPEND_TIME_FLAG : attributes));
@@ -167,19 +168,19 @@ public final class BatchHeader {
         buffer.putInt(at + CRC_AT, computeCrc(buffer, at));
     }
 
-    /// Says how long the batch is now and how its records are compressed. The checksum is that of before.
+    /// Sets the length and the compression type. Does not update the CRC.
     static void describe(ByteBuffer buffer, int at, int sizeBytes, int compressionId) {
         buffer.putInt(at + LENGTH_AT, sizeBytes - LENGTH_END);
         buffer.putShort(at + ATTRIBUTES_AT, (short) ((attributes(buffer, at) & ~COMPRESSION_MASK) | compressionId));
     }
 
-    /// So many records are left in it; their offsets stay, and so does the last one of the batch.
+    /// Sets the record count after compaction. The batch keeps its last offset.
     static void setRecordCount(ByteBuffer buffer, int at, int count) {
         buffer.putInt(at + RECORD_COUNT_AT, count);
     }
 
-    /// When its tombstones may go (KIP-534). It stands in the place of the base timestamp, and timestamps count from
-    /// it.
+    /// Sets the time at which tombstones may be removed (KIP-534). It replaces the base timestamp, so the records'
+    /// timestamp deltas must be relative to it.
     public static void setDeleteHorizon(ByteBuffer buffer, int at, long deleteHorizonMs) {
         buffer.putShort(at + ATTRIBUTES_AT, (short) (attributes(buffer, at) | DELETE_HORIZON_FLAG));
         buffer.putLong(at + BASE_TIMESTAMP_AT, deleteHorizonMs);

@@ -11,16 +11,17 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 
-/// Writes a batch again with some of its records, at their offsets, in the same codec. The records go from stream to
-/// stream as the bytes that they are, so that none is in memory as a whole, and none can be one that can't be written.
+/// Rewrites a batch with a subset of its records, keeping their offsets and the compression type. Records are
+/// streamed as raw bytes, so none is ever fully in memory, and any record that was accepted can be written again.
 public final class BatchRewrite {
-    /// Records that a producer has compressed better than this does may take more room than before, but not any.
+    /// A rewritten batch can be larger than the original if the producer compressed it better. The limit is four
+    /// times the original size, and at least this.
     private static final int MIN_LIMIT_BYTES = 64 << 20;
 
     private BatchRewrite() {}
 
-    /// The records that are in `kept`, by index; their timestamps stay what they are, told from `baseTimestamp` on. The
-    /// checksum is not set.
+    /// Keeps the records whose indexes are in `kept`. Their timestamps do not change, but are encoded relative to
+    /// `baseTimestamp`. The CRC is not set.
     public static ByteBuffer keeping(BitSet kept, ByteBuffer batch, long baseTimestamp) throws IOException {
         int size = batch.limit();
         BoundedOutput output =
@@ -39,7 +40,7 @@ public final class BatchRewrite {
             }
         }
         if (output.isOver())
-            throw new IOException("a batch of " + size + " bytes takes too much room without some records");
+            throw new IOException("a batch of " + size + " bytes grows too large when it is rewritten");
         ByteBuffer written = output.buffer().flip();
         BatchHeader.describe(written, 0, written.limit(), type.id);
         BatchHeader.setRecordCount(written, 0, kept.cardinality());
@@ -58,7 +59,7 @@ public final class BatchRewrite {
         records.copy(rest, channel::write);
     }
 
-    /// A header alone: it still tells offsets and sequences.
+    /// The batch without its records. The header still carries the offsets and sequence numbers.
     public static ByteBuffer emptied(ByteBuffer batch) {
         ByteBuffer header = ByteBuffer.allocate(BatchHeader.SIZE)
                 .put(batch.slice(0, BatchHeader.SIZE))

@@ -13,29 +13,30 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Decides whether what a client sent may become part of a log: exactly one v2 batch that is what it says it is,
-/// with Kafka's error code otherwise (ProduceRequest v3 and later). Stateless: see [ClientAppend]. Bad records are
-/// named one by one (KIP-467).
+/// Validates a client's records for one partition. They must be exactly one well-formed v2 batch (Produce v3 and
+/// later), or they are rejected with the error that Kafka returns. Invalid records are reported individually
+/// (KIP-467). Stateless.
 public final class BatchValidator {
     private static final int MAX_RECORD_ERRORS = 100;
 
-    /// What a compressed batch may unfold to, whatever its records do: they are skipped, and it takes a second or two.
+    /// The limit on a batch's decompressed size. Record contents are skipped, not stored, so this bounds validation
+    /// time to a second or two.
     private static final long BATCH_CAP_BYTES = 1L << 31;
 
-    /// Or `max.message.bytes`, when that is more.
+    /// The limit is `max.message.bytes` if that is larger.
     private static final int SNAPPY_BLOCK_CAP_BYTES = 64 << 20;
 
     private BatchValidator() {}
 
     public sealed interface Verdict {
-        /// `batch` holds exactly one batch, its offsets and epoch not assigned; `logAppendTimeMs` is -1 for
+        /// `batch` is exactly one batch without assigned offsets or leader epoch. `logAppendTimeMs` is -1 for
         /// CreateTime.
         record Accepted(ByteBuffer batch, long logAppendTimeMs) implements Verdict {}
 
-        record Invalid(Rejected answer) implements Verdict {}
+        record Invalid(Rejected rejection) implements Verdict {}
     }
 
-    /// Checks, and stamps in place what the leader decides about time. `records` is left as it was when refused.
+    /// Validates the batch and sets its timestamp fields in place. A rejected batch is left unchanged.
     public static Verdict validate(ByteBuffer records, LogSettings settings, long nowMs) {
         Optional<Rejected> problem = frameProblem(records, settings).or(() -> headerProblem(records));
         if (problem.isPresent()) return new Verdict.Invalid(problem.get());
@@ -49,7 +50,7 @@ public final class BatchValidator {
                 Math.max(SNAPPY_BLOCK_CAP_BYTES, settings.message().maxBytes()));
     }
 
-    /// One batch, whole, of the right format and size, with the right checksum.
+    /// Checks that there is exactly one complete batch with the right magic, size and CRC.
     private static Optional<Rejected> frameProblem(ByteBuffer records, LogSettings settings) {
         int at = records.position();
         int available = records.remaining();
@@ -107,7 +108,7 @@ public final class BatchValidator {
         return Optional.empty();
     }
 
-    /// One pass over the records of a batch whose header is in order.
+    /// One pass over the records of a batch with a valid header.
     private static final class Walk {
         private static final int NONE = -1;
 
@@ -140,16 +141,16 @@ public final class BatchValidator {
 
         Verdict verdict() {
             if (logAppendTime && BatchHeader.isLogAppendTime(records, at)) {
-                return refused(Errors.INVALID_TIMESTAMP, "a producer may not set the type LogAppendTime");
+                return reject(Errors.INVALID_TIMESTAMP, "a producer may not set the type LogAppendTime");
             }
             try {
                 walk();
             } catch (MalformedRecords e) {
-                if (reading == NONE) return refused(Errors.INVALID_RECORD, e.problem());
+                if (reading == NONE) return reject(Errors.INVALID_RECORD, e.problem());
                 report(reading, e.problem());
             }
             if (!errors.isEmpty()) {
-                return refused(timestampError ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD, summary());
+                return reject(timestampError ? Errors.INVALID_TIMESTAMP : Errors.INVALID_RECORD, summary());
             }
             return recompresses ? recompressed() : accepted(records);
         }
@@ -186,7 +187,7 @@ public final class BatchValidator {
             }
         }
 
-        /// Times before 1970 pass when the batch is taken as it is. Kafka can't write them anew, and refuses them then.
+        /// Like Kafka, accepts timestamps before 1970 unless the batch has to be recompressed.
         private boolean mayHave(long timestamp) {
             if (recompresses && timestamp < 0) return false;
             return logAppendTime || isInRange(timestamp);
@@ -195,7 +196,7 @@ public final class BatchValidator {
         private boolean isInRange(long timestamp) {
             if (timestamp > nowMs) return timestamp - nowMs <= message.timestampAfterMaxMs();
             long age = nowMs - timestamp;
-            return age >= 0 && age <= message.timestampBeforeMaxMs(); // Negative when it is more than a long holds.
+            return age >= 0 && age <= message.timestampBeforeMaxMs(); // Negative on overflow.
         }
 
         private void report(int index, String message) {
@@ -207,13 +208,13 @@ public final class BatchValidator {
                     Math.min(settings.message().maxBytes(), settings.segment().bytes());
             Optional<ByteBuffer> batch = Recompression.apply(records, settings.compression(), caps(settings), limit);
             if (batch.isPresent()) return accepted(batch.get());
-            return refused(
+            return reject(
                     Errors.MESSAGE_TOO_LARGE,
                     "with the topic's compression.type ("
                             + settings.compression().type() + ") the batch has more than " + limit + " bytes");
         }
 
-        /// With what the leader decides about time, and the checksum of what the batch is now.
+        /// Sets the timestamp fields and the CRC, unless the batch can be stored exactly as it was sent.
         private Verdict accepted(ByteBuffer batch) {
             int first = batch.position();
             long newest = logAppendTime ? nowMs : maxTimestamp;
@@ -224,7 +225,7 @@ public final class BatchValidator {
             return new Verdict.Accepted(batch, logAppendTime ? nowMs : RecordBatch.NO_TIMESTAMP);
         }
 
-        private Verdict refused(Errors error, String message) {
+        private Verdict reject(Errors error, String message) {
             return new Verdict.Invalid(new Rejected(error, message, List.copyOf(errors)));
         }
     }

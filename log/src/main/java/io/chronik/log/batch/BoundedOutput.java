@@ -3,8 +3,8 @@ package io.chronik.log.batch;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
-/// Collects bytes up to a limit. What is beyond it is dropped and remembered, so that a compressor that writes more
-/// when it is closed needs no special care.
+/// An output buffer with a size limit. Writes beyond the limit are dropped and flagged instead of throwing, so that
+/// a compressor can still flush when it is closed.
 final class BoundedOutput extends ByteBufferOutputStream {
     private final int limitBytes;
     private boolean over;
@@ -14,7 +14,7 @@ final class BoundedOutput extends ByteBufferOutputStream {
         this.limitBytes = limitBytes;
     }
 
-    /// Whether something was dropped.
+    /// Whether any write was dropped.
     boolean isOver() {
         return over;
     }
@@ -34,7 +34,7 @@ final class BoundedOutput extends ByteBufferOutputStream {
         if (takes(source.remaining())) super.write(source);
     }
 
-    /// Doubles, where the library would copy for every tenth more.
+    /// Doubles the capacity. The superclass grows by a tenth, and so copies much more often.
     @Override
     public void ensureRemaining(int bytes) {
         if (bytes > remaining()) super.ensureRemaining(Math.max(bytes, Math.min(position(), limitBytes - position())));

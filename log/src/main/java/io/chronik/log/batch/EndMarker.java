@@ -9,38 +9,39 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
-/// The end of a producer's transaction in one partition: a control batch of one record.
+/// A transaction marker: a control batch with one record that commits or aborts a producer's transaction in one
+/// partition.
 ///
-/// That of an abort also says where the transaction began, in a header of the record, which readers pass over. So
-/// whoever has a segment has the index of the transactions that were aborted in it (ADR 0047).
+/// An abort marker also carries the transaction's first offset in a record header, which consumers ignore. A
+/// segment's transaction index can therefore be rebuilt from that segment alone (ADR 0047).
 public record EndMarker(long producerId, short producerEpoch, int coordinatorEpoch, boolean aborts) {
     private static final byte[] HEADER = "began".getBytes(StandardCharsets.US_ASCII);
     private static final int HEADER_VALUE_BYTES = 2 * Long.BYTES;
 
-    /// With its length before it.
+    /// The size of the record header, including the lengths of its key and value.
     private static final int HEADER_BYTES = 1 + HEADER.length + 1 + HEADER_VALUE_BYTES;
 
-    /// More than any has: what says to be one and is larger is damaged.
+    /// No marker is this large, so a larger control batch is corrupt.
     private static final int MAX_BYTES = 256;
 
-    /// What the marker of an abort says: no record below `firstOffset` is the transaction's, and none below
-    /// `stableOffset` belongs to one that ended later.
+    /// The header of an abort marker. The transaction has no record below `firstOffset`, and no transaction that
+    /// ends later has a record below `stableOffset`.
     public record Began(long firstOffset, long stableOffset) {}
 
-    /// One as it is in a log.
+    /// A marker in a log.
     public record Written(
             EndMarker marker, long offset, @Nullable Began began) {}
 
-    /// Whether a producer can have this id and epoch.
+    /// Whether the producer id and epoch are valid.
     public boolean hasProducer() {
         return producerId >= 0 && producerEpoch >= 0;
     }
 
-    /// What `records` hold, one control batch that ends a transaction.
+    /// Parses `records`, which must be one transaction marker.
     public static EndMarker of(MemoryRecords records) {
         ByteBuffer buffer = records.buffer();
         Written written = read(buffer, buffer.position());
-        if (written == null) throw new IllegalArgumentException("not the end of a transaction");
+        if (written == null) throw new IllegalArgumentException("not a transaction marker");
         return written.marker;
     }
 
@@ -54,7 +55,7 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
 
     private static ByteBuffer with(Began began, ByteBuffer plain) {
         ByteBuffer record = plain.slice(BatchHeader.SIZE, plain.limit() - BatchHeader.SIZE);
-        int bodyBytes = ByteUtils.readVarint(record) - 1; // The count of headers, which is 0, comes last.
+        int bodyBytes = ByteUtils.readVarint(record) - 1; // Without the last byte, the header count of 0.
         int length = bodyBytes + 1 + HEADER_BYTES;
         ByteBuffer batch = ByteBuffer.allocate(BatchHeader.SIZE + ByteUtils.sizeOfVarint(length) + length);
         batch.put(plain.slice(0, BatchHeader.SIZE));
@@ -70,15 +71,15 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
         return batch;
     }
 
-    /// Whether all of the batch has to be there to know what it does.
+    /// Whether the batch at `at` looks like a marker. If so, its header alone is not enough to interpret it.
     public static boolean isAt(ByteBuffer buffer, int at) {
         return BatchHeader.isControl(buffer, at)
                 && BatchHeader.hasProducerId(buffer, at)
                 && BatchHeader.sizeBytes(buffer, at) <= MAX_BYTES;
     }
 
-    /// The one at `at`; null when something else is there, compaction has left its header alone, or it is damaged: a
-    /// log has to be opened then, too.
+    /// Parses the marker at `at`. Returns null for any other batch, for a marker that compaction has emptied, and
+    /// for a corrupt one. It does not throw, because a log with a corrupt marker must still open.
     public static @Nullable Written read(ByteBuffer buffer, int at) {
         if (!isIntact(buffer, at) || BatchHeader.recordCount(buffer, at) == 0) return null;
         ByteBuffer record =
@@ -100,7 +101,8 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
         return new Written(marker, BatchHeader.baseOffset(buffer, at), began(record));
     }
 
-    /// Whether compaction has left the header of one at `at`, because it has the newest epoch of its producer.
+    /// Whether the batch at `at` is a marker whose record compaction has removed. Its header was kept because it
+    /// has the producer's latest epoch.
     public static boolean isEmptied(ByteBuffer buffer, int at) {
         return isIntact(buffer, at) && BatchHeader.recordCount(buffer, at) == 0;
     }

@@ -3,12 +3,12 @@ package io.chronik.log.batch;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// What a follower has fetched, which must be what its log goes on with: whole batches, with the offsets and epochs
-/// that the leader gave them.
+/// Checks that the batches a follower has fetched continue its log. They must be complete and intact, and already
+/// have the offsets and leader epochs that the leader assigned.
 public final class FetchedBatches {
     private FetchedBatches() {}
 
-    /// Whether `offset` is in the first batch, and not its base offset.
+    /// Whether `offset` is inside the first batch, after its base offset.
     public static boolean beginBelow(ByteBuffer batches, long offset) {
         int at = batches.position();
         return batches.remaining() >= BatchHeader.SIZE
@@ -16,22 +16,23 @@ public final class FetchedBatches {
                 && BatchHeader.lastOffset(batches, at) >= offset;
     }
 
-    /// What keeps them from following a log that ends at `endOffset`, in `lastEpoch`.
-    public static Optional<String> whyNotNext(ByteBuffer batches, long endOffset, int lastEpoch) {
+    /// The reason why the batches cannot follow a log that ends at `endOffset` in `lastEpoch`. Empty if they can.
+    public static Optional<String> findProblem(ByteBuffer batches, long endOffset, int lastEpoch) {
         long expected = endOffset;
         int epoch = lastEpoch;
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
             if (!BatchHeader.isWhole(batches, at)) {
-                return Optional.of("not a whole v2 batch behind offset " + expected);
+                return Optional.of("an incomplete or invalid v2 batch at offset " + expected);
             }
-            if (!BatchHeader.hasValidCrc(batches, at)) return Optional.of("a wrong checksum behind offset " + expected);
+            if (!BatchHeader.hasValidCrc(batches, at))
+                return Optional.of("a batch with a wrong checksum at offset " + expected);
             long baseOffset = BatchHeader.baseOffset(batches, at);
             long lastOffset = BatchHeader.lastOffset(batches, at);
             if (baseOffset < expected || lastOffset < baseOffset) {
-                return Optional.of("offsets " + baseOffset + " to " + lastOffset + " behind offset " + expected);
+                return Optional.of("offsets " + baseOffset + " to " + lastOffset + " at expected offset " + expected);
             }
             int leaderEpoch = BatchHeader.leaderEpoch(batches, at);
-            if (leaderEpoch < epoch) return Optional.of("epoch " + leaderEpoch + " behind epoch " + epoch);
+            if (leaderEpoch < epoch) return Optional.of("epoch " + leaderEpoch + " after leader epoch " + epoch);
             epoch = leaderEpoch;
             expected = lastOffset + 1;
         }

@@ -10,9 +10,8 @@ import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 
-/// `compression.type` other than `producer`: the batch is written with the topic's compression. The records stay the
-/// bytes that they are and stream from one codec into the other, so that neither a record nor the whole batch is ever
-/// in memory, but only what comes out.
+/// Recompresses a batch for a topic whose `compression.type` is not `producer`. The records are streamed unchanged
+/// from one codec into the other, so only the compressed output is ever held in memory.
 final class Recompression {
     private static final String AS_PRODUCED = "producer";
     private static final String UNCOMPRESSED = "uncompressed";
@@ -24,8 +23,8 @@ final class Recompression {
         return !settings.type().equals(AS_PRODUCED) && target(settings).id != compressionId;
     }
 
-    /// A new batch with the same records, producer and sequence, its checksum not yet set; empty when it would have
-    /// more than `maxBytes`. `valid` holds exactly one batch that has been checked.
+    /// Returns a new batch with the same records, producer and sequence number, without a valid CRC. Empty if it
+    /// would exceed `maxBytes`. `valid` must be exactly one validated batch.
     static Optional<ByteBuffer> apply(ByteBuffer valid, CompressionSettings settings, Caps caps, int maxBytes) {
         int at = valid.position();
         BoundedOutput output = new BoundedOutput(valid.remaining(), maxBytes);

@@ -12,11 +12,13 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 
-/// The bytes behind a batch's header, decompressed, from the first to the last: uncompressed ones in their own buffer,
-/// compressed ones through a small window. What is skipped or copied is never in memory as a whole.
+/// Reads the decompressed bytes after a batch's header in order. Uncompressed bytes are read in place, and
+/// compressed ones through a small window, so skipped or copied data is never fully in memory.
 ///
-/// One thread at a time, and one object per thread. Throws [MalformedRecords] when the bytes end too early, are not
-/// compressed as the batch says, or are more than the caps allow.
+/// The window is thread-local, so a thread may use only one instance at a time. Throws [MalformedRecords] if the
+/// bytes end early, cannot be decompressed, or exceed the caps.
+///
+/// The launcher names methods of this class and of [RecordCursor] in its JIT inlining flags.
 public final class RecordBytes implements AutoCloseable {
     private static final int WINDOW_BYTES = 16 * 1024;
     private static final int MAX_VARINT_BYTES = 5;
@@ -25,27 +27,27 @@ public final class RecordBytes implements AutoCloseable {
     private static final InputStream NOTHING = InputStream.nullInputStream();
     private static final ThreadLocal<byte[]> WINDOW = ThreadLocal.withInitial(() -> new byte[WINDOW_BYTES]);
 
-    /// Buffers of the decompressors: a few sizes, none above lz4's 4 MiB block.
+    /// The decompressors' buffers. There are a few sizes, none above lz4's 4 MiB block.
     private static final ThreadLocal<BufferSupplier> BUFFERS = ThreadLocal.withInitial(BufferSupplier::create);
 
-    /// Takes bytes piece by piece; each piece is only lent.
+    /// Receives bytes piece by piece. A piece is valid only during the call.
     public interface Sink {
         void take(ByteBuffer piece) throws IOException;
     }
 
     private final InputStream source;
 
-    /// What the window shows, when it is filled from the source.
+    /// The array behind the window of a compressed batch.
     private final byte[] bytes;
 
     private final ByteBuffer window;
     private final Caps caps;
     private final boolean compressed;
 
-    /// Bytes before the window's start.
+    /// The number of bytes before the window's start.
     private long before;
 
-    /// The window's position and limit: its own cost several checks for each byte.
+    /// The window's position and limit. The buffer's own would cost several checks per byte.
     private int at;
 
     private int end;
@@ -60,7 +62,7 @@ public final class RecordBytes implements AutoCloseable {
         this.compressed = compressed;
     }
 
-    /// Of the batch at `at`, which lies whole inside `buffer`.
+    /// Reads the batch at `at`, which must be completely inside `buffer`.
     static RecordBytes of(ByteBuffer buffer, int at, Caps caps) {
         if (BatchHeader.compressionId(buffer, at) == CompressionType.NONE.id) {
             return new RecordBytes(NOTHING, NO_BYTES, stored(buffer, at), caps, false);
@@ -70,7 +72,7 @@ public final class RecordBytes implements AutoCloseable {
         return new RecordBytes(decompressed, bytes, ByteBuffer.wrap(bytes).limit(0), caps, true);
     }
 
-    /// The same as a stream, for whoever wants all of them.
+    /// The decompressed bytes as a stream, for callers that need all of them.
     static InputStream stream(ByteBuffer buffer, int at, Caps caps) {
         int compressionId = BatchHeader.compressionId(buffer, at);
         if (compressionId > CompressionType.ZSTD.id) throw new MalformedRecords("unknown compression " + compressionId);
@@ -80,7 +82,7 @@ public final class RecordBytes implements AutoCloseable {
         try {
             return Compression.of(type).build().wrapForInput(stored, RecordBatch.MAGIC_VALUE_V2, BUFFERS.get());
         } catch (KafkaException e) {
-            // The codecs wrap whatever is thrown: a library that does not work says nothing about the bytes.
+            // The codecs wrap every throwable. A broken library does not mean that the batch is malformed.
             if (e.getCause() instanceof Error broken) throw broken;
             throw new MalformedRecords("cannot decompress " + type.name + ": " + e.getMessage());
         }
@@ -99,7 +101,7 @@ public final class RecordBytes implements AutoCloseable {
         return before + at;
     }
 
-    /// Whether nothing follows.
+    /// Whether all bytes have been read.
     boolean isAtEnd() {
         return at == end && !refill();
     }
@@ -141,7 +143,7 @@ public final class RecordBytes implements AutoCloseable {
         return (raw >>> 1) ^ -(raw & 1);
     }
 
-    /// Most have one byte or two.
+    /// Optimized for varints of one or two bytes, which are the most common.
     private long rawVarint(int maxBytes) {
         byte first = next();
         if (first >= 0) return first;
@@ -164,7 +166,7 @@ public final class RecordBytes implements AutoCloseable {
         check(refill(), "record cut short");
     }
 
-    /// Fills the window with what follows it; false at the end of the batch.
+    /// Reads the next bytes into the window. Returns false at the end of the batch.
     private boolean refill() {
         if (!compressed) return false;
         before += end;

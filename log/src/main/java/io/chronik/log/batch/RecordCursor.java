@@ -6,18 +6,18 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// Walks the records of one batch and checks their structure, without an object per record. Key, value and headers are
-/// skipped, so what a record claims to hold is never allocated.
+/// Iterates over the records of one batch and checks their structure, without allocating per record. Keys, values
+/// and headers are skipped, so a length that a record declares never causes an allocation.
 ///
 ///     length varint | attributes int8 | timestampDelta varlong | offsetDelta varint | keyLength varint | key
 ///     | valueLength varint | value | headerCount varint | (keyLength varint | key | valueLength varint | value)*
 ///
-/// One thread at a time. Throws [MalformedRecords] when the bytes are not records, or more than the caps allow.
+/// Not thread-safe. Throws [MalformedRecords] if the bytes are not valid records or exceed the caps.
 public final class RecordCursor implements AutoCloseable {
-    /// How much a compressed batch may become: one record, all of them, and one block of snappy, which is the only
-    /// thing that is ever in memory as a whole.
+    /// Limits on the decompressed size of one record, of the whole batch, and of one snappy block. Only a snappy
+    /// block is ever fully in memory.
     public record Caps(int recordBytes, long batchBytes, long snappyBlockBytes) {
-        /// For what a log has taken already.
+        /// No limits, for batches that are already in a log.
         public static final Caps NONE = new Caps(Integer.MAX_VALUE, Long.MAX_VALUE, Integer.MAX_VALUE);
     }
 
@@ -35,7 +35,7 @@ public final class RecordCursor implements AutoCloseable {
         this.baseTimestamp = baseTimestamp;
     }
 
-    /// The records of the batch at `at`, which lies whole inside `buffer`.
+    /// A cursor over the batch at `at`, which must be completely inside `buffer`.
     public static RecordCursor over(ByteBuffer buffer, int at, Caps caps) {
         return new RecordCursor(RecordBytes.of(buffer, at, caps), caps, BatchHeader.baseTimestamp(buffer, at));
     }
@@ -56,12 +56,12 @@ public final class RecordCursor implements AutoCloseable {
         return hasValue;
     }
 
-    /// Goes to the next record, which the batch says exists.
+    /// Moves to the next record. The caller must not go beyond the batch's record count.
     public void next() {
         next(null);
     }
 
-    /// The same, and shows the record's key to `key`, when it has one.
+    /// Like [#next()], and passes the record's key to `key` if it has one.
     public void next(@Nullable Sink key) {
         int length = bytes.varint();
         check(length >= 0, "negative record length");
@@ -84,12 +84,12 @@ public final class RecordCursor implements AutoCloseable {
         check(bytes.position() == end, "record length differs from its content");
     }
 
-    /// Nothing may follow the last record.
+    /// Checks that no bytes follow the last record.
     void expectEnd() {
         check(bytes.isAtEnd(), "bytes after the last record");
     }
 
-    /// Passes the bytes behind their length; false when the length says null.
+    /// Consumes a length-prefixed field. Returns false if the field is null.
     private boolean nullable(long end, @Nullable Sink sink) {
         int length = bytes.varint();
         check(length >= -1 && length <= end - bytes.position(), "field longer than its record");
@@ -115,7 +115,8 @@ public final class RecordCursor implements AutoCloseable {
         bytes.close();
     }
 
-    /// The bytes are not the records that the batch header promises. No stack trace: clients cause it.
+    /// The bytes are not the records that the batch header declares. It has no stack trace, because clients cause
+    /// it.
     static final class MalformedRecords extends RuntimeException {
         private static final long serialVersionUID = 1L;
         private final String problem;

@@ -3,8 +3,8 @@ package io.chronik.log.batch;
 import io.chronik.log.batch.RecordCursor.MalformedRecords;
 import java.nio.ByteBuffer;
 
-/// Checks the sizes that a snappy stream declares before the library allocates them (CVE-2023-34455), block by block.
-/// librdkafka makes one block of a whole batch.
+/// Checks the sizes that a snappy stream declares before the library allocates them (CVE-2023-34455), block by
+/// block. librdkafka makes one block of a whole batch.
 ///
 ///     magic 8 bytes | version int32 | compatible int32 | (blockLength int32 | block)*     a block begins with the
 ///     uncompressed length as an unsigned varint; without the magic the whole is one block.

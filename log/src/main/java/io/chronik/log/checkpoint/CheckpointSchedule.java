@@ -4,8 +4,8 @@ import io.chronik.log.checkpoint.CheckpointWriter.Image;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// When a log's checkpoints are taken, and when they are written: each as soon as everything in it is durable. One at a
-/// time. On the owner's lane.
+/// Decides when a log takes a checkpoint, and passes it to the [CheckpointWriter] once all data in it is durable.
+/// At most one checkpoint is pending. Owned by the log's lane.
 public final class CheckpointSchedule {
     private static final long INTERVAL_MS = 60_000;
     private static final long MIN_BYTES = 1 << 20;
@@ -13,18 +13,18 @@ public final class CheckpointSchedule {
     private final CheckpointWriter writer;
     private final long maxBytes;
 
-    /// Of the log as it was then; not all of it is durable yet.
+    /// An image that has been taken but covers data that is not durable yet.
     private @Nullable Image pending;
 
-    /// Recovery begins here, or will when what was given to the writer is written.
+    /// The recovery point of the newest checkpoint that was passed to the writer. It may not be on disk yet.
     private long recoveryPoint;
 
-    /// How much the log had written, and when, as the last one was taken.
+    /// The log's total written bytes, and the time, when the last checkpoint was taken.
     private long takenBytes;
 
     private long takenMs;
 
-    /// Counts what makes earlier ones void.
+    /// Incremented by every event that invalidates earlier checkpoints.
     private long generation;
 
     public CheckpointSchedule(CheckpointWriter writer, long maxBytes, long recoveryPoint) {
@@ -37,12 +37,12 @@ public final class CheckpointSchedule {
         return recoveryPoint;
     }
 
-    /// Whether there is something to take of a log that ends at `endOffset`.
+    /// Whether a log that ends at `endOffset` has changed since its last checkpoint, and none is pending.
     public boolean canTake(long endOffset) {
         return pending == null && endOffset != recoveryPoint;
     }
 
-    /// Whether the log, which has written `writtenBytes` by `nowMs`, should not wait for the end of a segment.
+    /// Whether enough has been written to take a checkpoint without waiting for the segment to roll.
     public boolean isDue(long writtenBytes, long nowMs) {
         long bytes = writtenBytes - takenBytes;
         return bytes >= maxBytes || (bytes >= MIN_BYTES && nowMs - takenMs >= INTERVAL_MS);
@@ -63,31 +63,30 @@ public final class CheckpointSchedule {
         writer.writeLater(generation, due);
     }
 
-    /// Before a truncation: nothing that was written about the log may be believed after a crash. Durable when it
-    /// returns.
-    public void beforeCut() throws IOException {
+    /// Durably deletes the log's checkpoints, so that recovery cannot trust them after the truncation.
+    public void beforeTruncation() throws IOException {
         pending = null;
         writer.invalidate(++generation);
         recoveryPoint = 0;
     }
 
-    /// Before segments are replaced: what was taken is not written any more.
+    /// Drops the checkpoints that are not written yet, because compaction is about to replace segments.
     public void beforeSwap() throws IOException {
         pending = null;
         writer.restart(++generation);
     }
 
-    /// The swap has written a checkpoint of its own.
+    /// The compaction swap has written a checkpoint of its own.
     public void onSwapped(long newRecoveryPoint) {
         recoveryPoint = newRecoveryPoint;
     }
 
-    /// All of the log is durable, and it is closed as `image` has it.
+    /// The log is fully durable and was closed in the state `image`.
     public void onClosed(Image image) {
         writer.onClosed(image);
     }
 
-    /// The log is gone: nothing is written any more.
+    /// Drops all further writes, because the log is closed or deleted.
     public void stop() {
         writer.stop();
     }

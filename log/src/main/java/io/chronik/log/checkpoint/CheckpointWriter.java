@@ -16,9 +16,12 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes what lets recovery begin late and know much: indexes, producer states, epochs, the recovery point. All of
-/// it can be rebuilt, so a failure is logged and forgotten. Images are taken on the owner's lane and written on any
-/// thread, the newest wins; an image from before a truncation is never written after it.
+/// Writes the files that shorten recovery: the active segment's indexes, the producer snapshot, the leader epochs
+/// and the recovery point. All of them can be rebuilt from the segments, so a failed write is only logged.
+///
+/// An [Image] is taken on the log's lane and written on a background thread. The monitor orders writes against
+/// [#invalidate] and [#restart], which guarantees two things: an image never replaces one with a higher recovery
+/// point, and an image from before a truncation or compaction is never written after it.
 public final class CheckpointWriter {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointWriter.class);
 
@@ -34,23 +37,24 @@ public final class CheckpointWriter {
         this.background = background;
     }
 
-    /// A log at one moment: everything below the checkpoint's recovery point, nothing above. `growing` is the index of
-    /// the last segment, unless that is complete; the segment's facts tell how much of it belongs to the image.
+    /// The state of a log at the checkpoint's recovery point. `growing` is the index of the active segment, if
+    /// there is one. That index keeps growing, so the segment's metadata says how many entries belong to the image.
     public record Image(
             LogCheckpoint checkpoint,
             Optional<SegmentIndex> growing,
             Optional<ProducerSnapshot> producers,
             LeaderEpochHistory epochs) {
-        /// Of a log that ends at the offset of `producers`.
+        /// The image of a log that ends at the offset of `producers`.
         public static Image of(
                 ProducerSnapshot producers,
                 List<Segment> segments,
                 List<DamagedRange> damage,
                 LeaderEpochHistory epochs) {
             boolean keepsProducers = !producers.entries().isEmpty();
-            List<Segment.Metadata> facts = segments.stream().map(Segment::facts).toList();
+            List<Segment.Metadata> metadata =
+                    segments.stream().map(Segment::metadata).toList();
             return new Image(
-                    new LogCheckpoint(producers.offset(), keepsProducers, facts, damage),
+                    new LogCheckpoint(producers.offset(), keepsProducers, metadata, damage),
                     segments.isEmpty()
                             ? Optional.empty()
                             : Optional.ofNullable(segments.getLast().index()),
@@ -59,7 +63,7 @@ public final class CheckpointWriter {
         }
     }
 
-    /// `generation` is the one in which the image was taken.
+    /// `generation` is the generation in which the image was taken.
     void writeLater(long generation, Image image) {
         background.execute(() -> writeNow(generation, image));
     }
@@ -68,7 +72,7 @@ public final class CheckpointWriter {
         if (generation >= validGeneration) write(image, Sync.BEFORE_RENAME);
     }
 
-    /// The log is closed as `image` has it: kept with the others', or in files of its own.
+    /// Records the final state of a closed log: in [ClosedLogs] if it fits there, otherwise in the log's own files.
     synchronized void onClosed(Image image) {
         PartitionDirectory directory = files.directory();
         if (image.checkpoint.recoveryPoint() < writtenPoint || !directory.isCreated()) return;
@@ -79,7 +83,10 @@ public final class CheckpointWriter {
         try {
             writeGrowingIndex(image);
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("directory", directory.path()).setCause(e).log("index not written");
+            LOG.atWarn()
+                    .addKeyValue("directory", directory.path())
+                    .setCause(e)
+                    .log("could not write an index; it is rebuilt when needed");
         }
     }
 
@@ -98,7 +105,7 @@ public final class CheckpointWriter {
             LOG.atWarn()
                     .addKeyValue("directory", files.directory().path())
                     .setCause(e)
-                    .log("checkpoint not written");
+                    .log("could not write the recovery checkpoint; the next start scans more of the log");
         }
     }
 
@@ -115,8 +122,8 @@ public final class CheckpointWriter {
         files.indexes().files().write(last.baseOffset(), image.growing.get(), last.index());
     }
 
-    /// Before a truncation: what was written about offsets that will be cut must not be believed after a crash.
-    /// Durable when this returns. Only images of `generation` and later are written from now on.
+    /// Call before a truncation. Durably deletes the checkpoints, because after a crash they would describe offsets
+    /// that no longer exist. From now on, only images of `generation` or later are written.
     synchronized void invalidate(long generation) throws IOException {
         validGeneration = generation;
         writtenPoint = -1;
@@ -131,15 +138,15 @@ public final class CheckpointWriter {
         files.directory().sync();
     }
 
-    /// Before segments are replaced: only images of `generation` and later are written from now on, also when their
-    /// recovery point is lower.
+    /// Call before compaction replaces segments. From now on, only images of `generation` or later are written,
+    /// even if their recovery point is lower.
     synchronized void restart(long generation) throws IOException {
         closedLogs.forget();
         validGeneration = generation;
         writtenPoint = -1;
     }
 
-    /// The log is gone: nothing is written any more.
+    /// Drops all further writes, because the log is closed or deleted.
     synchronized void stop() {
         validGeneration = Long.MAX_VALUE;
     }

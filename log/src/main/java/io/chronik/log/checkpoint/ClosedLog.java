@@ -6,7 +6,7 @@ import io.chronik.log.producer.ProducerEntry.Batch;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a log knew when it was closed: all below the recovery point, which was its end, is durable.
+/// The state of a log when it was closed. Its recovery point is its end offset, and everything below is durable.
 public record ClosedLog(LogCheckpoint checkpoint, LeaderEpochHistory epochs, List<ProducerEntry> producers) {
     private static final String EPOCH = "epoch";
     private static final String PRODUCER = "producer";
@@ -15,7 +15,7 @@ public record ClosedLog(LogCheckpoint checkpoint, LeaderEpochHistory epochs, Lis
         producers = List.copyOf(producers);
     }
 
-    /// The first line is the checkpoint's; see [LogCheckpoint#lines()].
+    /// The first line belongs to the checkpoint; see [LogCheckpoint#lines()].
     List<String> lines() {
         List<String> lines = new ArrayList<>(checkpoint.lines());
         for (LeaderEpochHistory.Start start : epochs.starts()) {

@@ -14,27 +14,28 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
-/// What a clean stop knows about the logs of a directory, in one file: written and synced once, where each log would
-/// write some of its own. Any thread.
+/// The state of all logs of a data directory at the last clean shutdown. It is one file, so that a shutdown needs
+/// one write and one fsync instead of several per log (ADR 0018). Thread-safe.
 ///
 ///     version 1
 ///     log <topic uuid>-<partition> <lines>
 ///     ...                                    so many lines of the ClosedLog
 ///
-/// The file may stay while the next process runs, and after that was killed: what was durable once is durable still,
-/// and a newer checkpoint of a log wins. Only what cuts or replaces records makes it wrong; see [#forget()].
+/// The file remains valid while the next process runs, and even after that process crashes: data that was durable
+/// stays durable, and a log's own checkpoint wins if it is newer. Only truncating, replacing or deleting records
+/// invalidates it; see [#forget()].
 public final class ClosedLogs {
     public static final String FILE = "closed-logs";
     private static final String VERSION = "version 1";
 
-    /// A log with more (segments, producers) has files of its own, so that the file of all stays small.
+    /// A log that needs more lines (segments, producers) writes its own files, so that the shared file stays small.
     private static final int MAX_LINES = 100;
 
     private final Disk disk;
     private final Path directory;
     private final CheckpointFile file;
 
-    /// By name of the partition's directory: read and not opened yet, or closed again.
+    /// By partition directory name: the logs that have not been opened yet, and those that have been closed again.
     private final Map<String, ClosedLog> logs = new HashMap<>();
 
     private final int maxLines;
@@ -47,8 +48,8 @@ public final class ClosedLogs {
         this.file = new CheckpointFile(disk, directory.resolve(FILE));
     }
 
-    /// With what the last clean stop left in the data directory. A damaged file is as good as none: each log is then
-    /// recovered from its own checkpoint.
+    /// Reads the file of the last clean shutdown. A corrupt file is ignored, and each log then recovers from its
+    /// own checkpoint.
     public static ClosedLogs open(Disk disk, Path directory) throws IOException {
         ClosedLogs opened = new ClosedLogs(disk, directory, MAX_LINES);
         opened.stored = disk.exists(opened.file.path());
@@ -57,7 +58,7 @@ public final class ClosedLogs {
         return opened;
     }
 
-    /// There is no such file: each log has files of its own.
+    /// An instance that accepts no logs, so that each log writes its own files.
     public static ClosedLogs none(Disk disk, Path directory) {
         return new ClosedLogs(disk, directory, -1);
     }
@@ -71,13 +72,13 @@ public final class ClosedLogs {
         }
     }
 
-    /// For the log that is being opened: it is the owner of what is known from here on.
+    /// Removes and returns the entry of a log that is being opened.
     public synchronized Optional<ClosedLog> take(Uuid topicId, int partition) {
         return Optional.ofNullable(logs.remove(PartitionDirectory.name(topicId, partition)));
     }
 
-    /// Keeps `closed` for [#write()]. False when it is too large for that, or has had transactions, of which the file
-    /// says nothing.
+    /// Keeps `closed` for [#write()]. Returns false if it is too large, or has transaction state, which this format
+    /// cannot hold.
     synchronized boolean add(Uuid topicId, int partition, ClosedLog closed) {
         int lines = closed.checkpoint().segments().size()
                 + closed.checkpoint().damage().size()
@@ -90,7 +91,8 @@ public final class ClosedLogs {
         return true;
     }
 
-    /// After all logs were closed, before the clean-shutdown marker. The name is durable after a sync of the directory.
+    /// Call after all logs are closed and before the clean-shutdown marker is written. The rename is durable only
+    /// after the directory is fsynced.
     public synchronized void write() throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(VERSION);
@@ -103,8 +105,8 @@ public final class ClosedLogs {
         stored = true;
     }
 
-    /// Some log is about to be cut, or to have segments replaced: what the file says about it must not be believed
-    /// after a crash. It goes as a whole, durably; the other logs are recovered from their own checkpoints then.
+    /// Durably deletes the whole file, because one log is about to be truncated, compacted or deleted and its entry
+    /// must not be trusted after a crash. The other logs then recover from their own checkpoints.
     public synchronized void forget() throws IOException {
         if (!stored) return;
         disk.delete(file.path());

@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
-/// How far each partition of a log directory was known to be committed, in one file that is replaced now and then. A
-/// hint for the next start: lower than the truth does no harm, so what a crash loses does none. Any thread.
+/// The high watermark checkpoint of a data directory: one file for all partitions, rewritten periodically. It is a
+/// hint for the next start. A value that is too low is harmless, so losing an update in a crash is harmless too.
+/// Thread-safe.
 ///
 ///     version 1
 ///     <topic uuid>-<partition> <high watermark>
@@ -31,7 +32,7 @@ public final class HighWatermarks {
         this.file = file;
     }
 
-    /// A file that is damaged is as good as none.
+    /// A corrupt file is ignored.
     public static HighWatermarks open(Disk disk, Path directory) throws IOException {
         HighWatermarks opened = new HighWatermarks(new CheckpointFile(disk, directory.resolve(FILE)));
         Optional<List<String>> lines = opened.file.read();
@@ -43,31 +44,31 @@ public final class HighWatermarks {
         return opened;
     }
 
-    /// 0 when nothing is known.
+    /// Returns 0 for an unknown partition.
     public synchronized long of(Uuid topicId, int partition) {
         return known.getOrDefault(PartitionDirectory.name(topicId, partition), 0L);
     }
 
-    /// For the next [#write()].
+    /// Records the value for the next [#write()].
     public synchronized void note(Uuid topicId, int partition, long highWatermark) {
         Long before = known.put(PartitionDirectory.name(topicId, partition), highWatermark);
         if (before == null || before != highWatermark) changed = true;
     }
 
-    /// The partition's log holds other records than before, or none: what is known is too high for it, and is gone from
-    /// the file when this returns.
+    /// Removes a partition and rewrites the file immediately. Call it when the partition's log is replaced, because
+    /// the old value would be too high for the new log.
     public synchronized void forget(Uuid topicId, int partition) throws IOException {
         if (known.remove(PartitionDirectory.name(topicId, partition)) == null) return;
         changed = true;
         write();
     }
 
-    /// The partition never comes back: nobody will ask, whatever the file says until the next [#write()].
+    /// Removes a partition that is permanently deleted. The file can wait for the next [#write()].
     public synchronized void drop(Uuid topicId, int partition) {
         if (known.remove(PartitionDirectory.name(topicId, partition)) != null) changed = true;
     }
 
-    /// Replaces the file when something has changed.
+    /// Rewrites the file if anything has changed.
     public synchronized void write() throws IOException {
         if (!changed) return;
         List<String> lines = new ArrayList<>();

@@ -11,14 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Where recovery may begin: everything below the recovery point was durable when this was written. The last
-/// segment's facts reach up to the recovery point, not further. `producersKept` tells whether a producer snapshot
-/// belongs to it.
+/// Where recovery starts. Everything below the recovery point was durable when the checkpoint was written. The last
+/// segment's metadata describes it only up to the recovery point. `producersKept` says whether a producer snapshot
+/// belongs to the checkpoint.
 public record LogCheckpoint(
         long recoveryPoint, boolean producersKept, List<Metadata> segments, List<DamagedRange> damage) {
     public static final String FILE = "recovery-point-checkpoint";
 
-    /// The one of a clean stop that [ClosedLogs] did not take. It is not synced: it must not put a durable one at risk.
+    /// Written at a clean shutdown for a log that [ClosedLogs] did not accept. It is not fsynced, so it has its own
+    /// name and cannot destroy the durable checkpoint.
     public static final String UNSYNCED_FILE = "recovery-point-checkpoint.closed";
 
     private static final String VERSION = "version 1";
@@ -39,27 +40,27 @@ public record LogCheckpoint(
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("recoveryPoint " + recoveryPoint + " " + producersKept);
-        for (Metadata facts : segments) lines.add(line(facts));
+        for (Metadata metadata : segments) lines.add(line(metadata));
         for (DamagedRange range : damage) lines.add(line(range));
         return lines;
     }
 
-    public static String line(Metadata facts) {
-        SegmentIndex.Seal index = facts.index();
+    public static String line(Metadata metadata) {
+        SegmentIndex.Seal index = metadata.index();
         return words(
                 "segment",
-                facts.baseOffset(),
-                facts.sizeBytes(),
-                facts.nextOffset(),
-                facts.createdMs(),
-                facts.firstTimestamp(),
-                facts.maxTimestamp(),
-                facts.maxTimestampOffset(),
+                metadata.baseOffset(),
+                metadata.sizeBytes(),
+                metadata.nextOffset(),
+                metadata.createdMs(),
+                metadata.firstTimestamp(),
+                metadata.maxTimestamp(),
+                metadata.maxTimestampOffset(),
                 index.offsetEntries(),
                 index.offsetCrc(),
                 index.timeEntries(),
                 index.timeCrc(),
-                facts.untimedMs(),
+                metadata.untimedMs(),
                 index.abortedEntries(),
                 index.abortedCrc());
     }
@@ -80,7 +81,7 @@ public record LogCheckpoint(
         return line.toString();
     }
 
-    /// The one that knows most.
+    /// Reads the checkpoint with the highest recovery point.
     public static Optional<LogCheckpoint> read(Disk disk, PartitionDirectory directory) throws IOException {
         Optional<LogCheckpoint> synced = read(disk, directory, FILE);
         Optional<LogCheckpoint> unsynced = read(disk, directory, UNSYNCED_FILE);
@@ -101,14 +102,14 @@ public record LogCheckpoint(
         List<DamagedRange> damage = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             String[] words = line.split(" ", -1);
-            if (words[0].equals("segment")) segments.add(facts(words));
+            if (words[0].equals("segment")) segments.add(metadata(words));
             else damage.add(damagedRange(words));
         }
         return new LogCheckpoint(Long.parseLong(head[1]), Boolean.parseBoolean(head[2]), segments, damage);
     }
 
-    /// A directory that was written before may have no `untimedMs`, or no aborted transactions.
-    public static Metadata facts(String[] words) {
+    /// Checkpoints of older versions may lack `untimedMs` and the transaction index.
+    public static Metadata metadata(String[] words) {
         return new Metadata(
                 Long.parseLong(words[1]),
                 Integer.parseInt(words[2]),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// The files beside a log's segments that hold one thing each: where the log starts, and its leader epochs.
+/// A log's small checkpoint files: its start offset, its cleaner offset and its leader epochs.
 public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
     public static final String START_OFFSET = "log-start-offset-checkpoint";
     public static final String CLEAN_END = "cleaner-offset-checkpoint";
@@ -23,7 +23,7 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
         return new OffsetCheckpoints(files.disk(), files.directory());
     }
 
-    /// Durable when this returns: no other file can tell what was deleted.
+    /// Durable when it returns, because no other file records what was deleted.
     public void writeStartOffset(long startOffset) throws IOException {
         directory.create();
         file(START_OFFSET).write(List.of(VERSION, Long.toString(startOffset)), Sync.BEFORE_RENAME);
@@ -37,7 +37,8 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
                 : OptionalLong.of(Long.parseLong(lines.get().getLast()));
     }
 
-    /// Below `offset` the log has been compacted, and offsets may be missing. Losing it costs one more pass.
+    /// The log has been compacted below `offset`, so offsets may be missing there. Losing this file costs one more
+    /// compaction pass.
     public void writeCleanEnd(long offset) throws IOException {
         file(CLEAN_END).write(List.of(VERSION, Long.toString(offset)), Sync.LATER);
     }
@@ -49,7 +50,7 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
                 : OptionalLong.of(Long.parseLong(lines.get().getLast()));
     }
 
-    /// As Kafka has them: version, count, and a line `epoch startOffset` for each; then our checksum.
+    /// Kafka's format (version, count, and one `epoch startOffset` line per epoch), followed by a CRC line.
     public void writeEpochs(LeaderEpochHistory epochs, Sync sync) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(VERSION);

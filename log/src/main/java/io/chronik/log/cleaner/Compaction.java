@@ -1,10 +1,10 @@
 package io.chronik.log.cleaner;
 
-/// One pass of `cleanup.policy=compact` over the sealed segments of a log, in three steps: the owner's lane asks
-/// for it ([PartitionLog#prepareCompaction]), a background thread runs it, the lane takes what came out
-/// ([PartitionLog#completeCompaction]). The log serves and appends meanwhile.
+/// One pass of `cleanup.policy=compact` over the sealed segments of a log. The log's lane prepares it
+/// (`PartitionLog.prepareCompaction`), a background thread runs it, and the lane applies the result
+/// (`PartitionLog.completeCompaction`). Reads and appends continue meanwhile.
 public interface Compaction {
-    /// Reads the segments and writes their successors beside them. Heavy; blocks; once, on any thread that nobody
-    /// interrupts. A failure is kept, and shows when the lane completes: then nothing has changed.
+    /// Reads the segments and writes the compacted ones next to them. Slow and blocking. Call it once, on a thread
+    /// that is never interrupted. A failure is logged, and completing the compaction then changes nothing.
     void run();
 }

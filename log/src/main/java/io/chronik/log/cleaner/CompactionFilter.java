@@ -11,10 +11,13 @@ import java.util.BitSet;
 import java.util.Map;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// What is left of a batch: the newest record of each key, but of an aborted transaction nothing; a tombstone until
-/// its delete horizon, which is set when it is first compacted (KIP-534). The same holds for the marker of a
-/// transaction of which nothing is left; until then it stays. The last batch of a producer, and of a segment, stays
-/// even when it is empty, so that sequences and offsets go on from there.
+/// Decides which records of a batch survive compaction.
+///
+/// - The newest record of each key is kept, unless its transaction was aborted.
+/// - A tombstone is kept until its delete horizon, which is set the first time it is compacted (KIP-534).
+/// - A transaction marker is kept while its transaction has records, and is then treated like a tombstone.
+/// - The last batch of each producer and of each segment keeps its header even without records, so that sequence
+///   numbers and offsets continue from it.
 final class CompactionFilter {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -38,21 +41,20 @@ final class CompactionFilter {
         this.deleteRetentionMs = deleteRetentionMs;
     }
 
-    /// Batches of `source` follow.
+    /// Call before the batches of `source`.
     void enter(Segment source) {
         transactions.enter(source);
     }
 
-    /// The batch that ends here is the last one of the segment that is being written.
+    /// The batch that ends at `lastOffset` is the last one of the output segment.
     void keepBatchEndingAt(long lastOffset) {
         segmentLastOffset = lastOffset;
     }
 
-    /// Which records of a batch stay, and what is needed to write them.
+    /// The records of a batch that survive, and what is needed to write them.
     private record Kept(BitSet records, boolean tombstones, long maxTimestamp) {}
 
-    /// `batch` from its position to its limit is one batch. It is returned as it is when all of it stays, and an
-    /// empty buffer when nothing does.
+    /// Filters one batch. Returns `batch` itself if all of it survives, and an empty buffer if nothing does.
     ByteBuffer apply(ByteBuffer batch) throws IOException {
         int count = BatchHeader.recordCount(batch, 0);
         if (BatchHeader.isControl(batch, 0) && count > 0) return marker(batch);
@@ -79,7 +81,7 @@ final class CompactionFilter {
         return rewritten(batch, new Kept(all, false, BatchHeader.maxTimestamp(batch, 0)), true);
     }
 
-    /// Whether the delete horizon of `batch` has come.
+    /// Whether the delete horizon of `batch` has passed.
     private boolean isOver(ByteBuffer batch) {
         return nowMs >= BatchHeader.baseTimestamp(batch, 0);
     }

@@ -4,9 +4,9 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.segment.Segment;
 import java.util.List;
 
-/// What of a log may be compacted, and whether it is worth it.
+/// Decides which segments may be compacted, and whether a compaction is worthwhile.
 public record CompactionPolicy(LogSettings settings, long highWatermark, long firstDirtyOffset, long nowMs) {
-    /// The oldest segments that are complete, below the high watermark and old enough. `sealed` has no growing one.
+    /// The leading segments of `sealed` that are below the high watermark and older than `min.compaction.lag.ms`.
     public List<Segment> cleanable(List<Segment> sealed) {
         int count = 0;
         for (Segment segment : sealed) {
@@ -21,7 +21,8 @@ public record CompactionPolicy(LogSettings settings, long highWatermark, long fi
                 && segment.newestMs() > nowMs - settings.compaction().minLagMs();
     }
 
-    /// Whether enough of them has not been compacted yet, or some of it for too long.
+    /// Whether the dirty share exceeds `min.cleanable.dirty.ratio`, or a dirty segment is older than
+    /// `max.compaction.lag.ms`.
     public boolean isDue(List<Segment> cleanable) {
         long clean = 0;
         long dirty = 0;

@@ -17,10 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Puts compacted segments in the place of their sources, whole or not at all: once this list is durable, the swap
-/// is decided, and whoever finds the list after a crash finishes it. Every step may be repeated.
+/// Atomically replaces source segments with their compacted outputs. There are three steps:
 ///
-/// `sourcesEndOffset` is where the sources end; below `cleanEndOffset` every key is known to be the newest.
+/// 1. [#decide] durably writes this record to the file `compaction-swap`. This is the commit point. After a crash
+///    before it, recovery deletes the outputs. After a crash behind it, recovery finds the file and repeats steps 2
+///    and 3.
+/// 2. [#apply] renames the files.
+/// 3. [#finish] writes a checkpoint that knows the new segments, and only then deletes the swap file.
+///
+/// Steps 2 and 3 are idempotent. `sourcesEndOffset` is the offset at which the sources end. Below `cleanEndOffset`,
+/// the log has been compacted.
 public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long sourcesEndOffset, long cleanEndOffset) {
     public static final String FILE = "compaction-swap";
     private static final String CLEANED_SUFFIX = ".log.cleaned";
@@ -31,7 +37,7 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         outputs = List.copyOf(outputs);
     }
 
-    /// Of what it puts in the place of the sources.
+    /// The total size of the output segments.
     public long sizeBytes() {
         return outputs.stream().mapToLong(Metadata::sizeBytes).sum();
     }
@@ -44,13 +50,13 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         return name.endsWith(IndexFiles.CLEANED_SUFFIX) || name.endsWith(REPLACED_SUFFIX);
     }
 
-    /// From here on the swap will happen.
+    /// Commits the swap: once this returns, it is completed even after a crash.
     public void decide(Disk disk, PartitionDirectory directory) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add("version 1");
         lines.add("ends " + sourcesEndOffset + " " + cleanEndOffset);
         for (long source : sources) lines.add("source " + source);
-        for (Metadata facts : outputs) lines.add(LogCheckpoint.line(facts));
+        for (Metadata metadata : outputs) lines.add(LogCheckpoint.line(metadata));
         directory.sync();
         new CheckpointFile(disk, directory.file(FILE)).write(lines, Sync.BEFORE_RENAME);
         directory.sync();
@@ -65,18 +71,18 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         for (String line : lines.get().subList(2, lines.get().size())) {
             String[] words = line.split(" ", -1);
             if (words[0].equals("source")) sources.add(Long.parseLong(words[1]));
-            else outputs.add(LogCheckpoint.facts(words));
+            else outputs.add(LogCheckpoint.metadata(words));
         }
         return Optional.of(new CompactionSwap(sources, outputs, Long.parseLong(ends[1]), Long.parseLong(ends[2])));
     }
 
-    /// Moves the sources out of the way and the outputs into their place. Returns the files to delete.
+    /// Renames the sources out of the way and the outputs into their place. Returns the files to delete.
     public List<Path> apply(Disk disk, PartitionDirectory directory) throws IOException {
         List<Path> replaced = new ArrayList<>();
         for (long base : sources) {
             Path log = directory.file(base, PartitionDirectory.LOG_SUFFIX);
             Path cleaned = cleaned(directory, base);
-            boolean hasOutput = outputs.stream().anyMatch(facts -> facts.baseOffset() == base);
+            boolean hasOutput = outputs.stream().anyMatch(metadata -> metadata.baseOffset() == base);
             if (!hasOutput || disk.exists(cleaned)) {
                 Path old = directory.file(base, REPLACED_SUFFIX);
                 if (disk.exists(log)) disk.rename(log, old);
@@ -87,26 +93,26 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
                 if (hasOutput) disk.rename(cleaned, log);
             }
         }
-        for (Metadata facts : outputs) new IndexFiles(disk, directory).takeCleaned(facts.baseOffset());
+        for (Metadata metadata : outputs) new IndexFiles(disk, directory).takeCleaned(metadata.baseOffset());
         directory.sync();
         return replaced;
     }
 
-    /// After [#apply]: writes what recovery should believe from now on, and then forgets the swap. `before` is the
-    /// checkpoint that was there; `epochs` are those up to the end of the sources, which are rebuilt when they are
-    /// empty.
+    /// Call after [#apply]. Writes the new checkpoint and deletes the swap file. `before` is the previous
+    /// checkpoint. `epochs` are the leader epochs up to the end of the sources; if they are absent, recovery
+    /// rebuilds them.
     public void finish(LogFiles files, Optional<LogCheckpoint> before, Optional<LeaderEpochHistory> epochs)
             throws IOException {
-        OffsetCheckpoints smallFiles = OffsetCheckpoints.of(files);
-        smallFiles.writeCleanEnd(cleanEndOffset);
-        if (epochs.isPresent()) smallFiles.writeEpochs(epochs.get(), Sync.BEFORE_RENAME);
+        OffsetCheckpoints offsetCheckpoints = OffsetCheckpoints.of(files);
+        offsetCheckpoints.writeCleanEnd(cleanEndOffset);
+        if (epochs.isPresent()) offsetCheckpoints.writeEpochs(epochs.get(), Sync.BEFORE_RENAME);
         else files.disk().delete(files.directory().file(OffsetCheckpoints.LEADER_EPOCHS));
         checkpointAfter(before).write(files.disk(), files.directory(), Sync.BEFORE_RENAME);
         files.directory().sync();
         files.disk().delete(files.directory().file(FILE));
     }
 
-    /// The outputs are durable, whatever the old checkpoint knew of the sources.
+    /// The outputs are durable, so the recovery point is at least their end, whatever the old checkpoint said.
     private LogCheckpoint checkpointAfter(Optional<LogCheckpoint> before) {
         List<Metadata> segments = new ArrayList<>(outputs);
         long recoveryPoint = sourcesEndOffset;
@@ -114,8 +120,8 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         if (before.isPresent()) {
             recoveryPoint = Math.max(recoveryPoint, before.get().recoveryPoint());
             damage = before.get().damage();
-            for (Metadata facts : before.get().segments()) {
-                if (facts.baseOffset() >= sourcesEndOffset) segments.add(facts);
+            for (Metadata metadata : before.get().segments()) {
+                if (metadata.baseOffset() >= sourcesEndOffset) segments.add(metadata);
             }
         }
         return new LogCheckpoint(recoveryPoint, true, segments, damage);

@@ -5,8 +5,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
-/// The newest offset of each key, by the first 128 bits of the key's SHA-256: three longs a key, however long the
-/// keys are. Bounded: a full one takes no new keys. One thread at a time.
+/// The cleaner's offset map: the newest offset of each key. Keys are stored as the first 128 bits of their SHA-256,
+/// so an entry takes three longs whatever the key's length. Callers enforce the size limit with [#hasRoomFor]. Not
+/// thread-safe.
 final class KeyOffsets {
     private static final int FIRST_SLOTS = 1024;
     private static final long FREE = -1;
@@ -37,12 +38,12 @@ final class KeyOffsets {
         return count;
     }
 
-    /// Whether it may hold `keys` more.
+    /// Whether `keys` more keys fit within the limit.
     boolean hasRoomFor(int keys) {
         return count + (long) keys <= limit;
     }
 
-    /// Takes the next key, in pieces, for the call of [#put] or [#newest] that follows.
+    /// Feeds the next key, piece by piece, for the following call of [#put] or [#newest].
     void add(ByteBuffer pieceOfKey) {
         digest.update(pieceOfKey);
     }
@@ -57,7 +58,7 @@ final class KeyOffsets {
         offsets[slot] = offset;
     }
 
-    /// -1 when the key is not known.
+    /// The newest offset of the key that was just fed, or -1 if it is unknown.
     long newest() {
         ByteBuffer hash = ByteBuffer.wrap(digest.digest());
         return offsets[slot(hash.getLong(0), hash.getLong(Long.BYTES))];

@@ -4,8 +4,9 @@ import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.segment.SegmentInfo;
 import java.util.List;
 
-/// Which segments a log no longer keeps: the oldest ones, as long as each is below the start offset, too old, or
-/// too much; never one with records at or above the high watermark.
+/// Decides which segments retention deletes: the oldest ones, as long as each is below the log start offset or
+/// exceeds `retention.ms` or `retention.bytes`. A segment with records at or above the high watermark is never
+/// deleted. The decision needs only [SegmentInfo], not the segments' files.
 public final class RetentionPolicy {
     private final RetentionSettings settings;
     private final long startOffset;
@@ -19,7 +20,7 @@ public final class RetentionPolicy {
         this.nowMs = nowMs;
     }
 
-    /// How many segments, from the oldest on, go.
+    /// How many segments to delete, starting with the oldest.
     public int deletable(List<? extends SegmentInfo> segments) {
         long total = 0;
         for (SegmentInfo segment : segments) total += segment.sizeBytes();

@@ -21,9 +21,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the dirty part of some sealed segments for the newest offset of each key, then copies all of them, without
-/// what is superseded, into fewer and smaller ones (`<base>.log.cleaned`, synced). Bounded memory: with more keys
-/// than fit, it covers less of the log and the next pass goes on from there.
+/// The background part of a compaction. The first pass reads the dirty segments and collects the newest offset of
+/// each key. The second pass copies all source segments, without superseded records, into fewer and smaller files
+/// (`<base>.log.cleaned`) and fsyncs them.
+///
+/// It reads only sealed segments and writes only new files, so it needs no locks, and neither a failure nor a crash
+/// affects the log. Memory is bounded: if there are too many keys, the first pass stops early and the next
+/// compaction continues from there.
 public final class SegmentCompaction implements Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
     private static final int MAX_KEYS = 1 << 20;
@@ -39,29 +43,29 @@ public final class SegmentCompaction implements Compaction {
     private final List<Metadata> outputs = new ArrayList<>();
     private long cleanEndOffset;
 
-    /// Written by the thread that runs it, read by the lane afterwards.
+    /// Publishes the results from the background thread to the log's lane.
     private volatile boolean finished;
 
-    /// `sources` are the first segments of `log`. `lastOffsetOfProducer`: batches that end there stay, also when
-    /// they are empty.
+    /// `sources` are the first segments of `log`. The batches that end at the offsets in `lastOffsetOfProducer` are
+    /// kept even if they become empty.
     public SegmentCompaction(
             LogFiles files,
             LogView log,
             List<Segment> sources,
-            CompactionPolicy rule,
+            CompactionPolicy policy,
             Map<Long, Long> lastOffsetOfProducer) {
         this.files = files;
         this.sources = List.copyOf(sources);
-        this.settings = rule.settings();
-        this.firstDirtyOffset = rule.firstDirtyOffset();
+        this.settings = policy.settings();
+        this.firstDirtyOffset = policy.firstDirtyOffset();
         this.newest = new KeyOffsets(MAX_KEYS);
         this.transactions = new TransactionSweep(log);
         this.filter = new CompactionFilter(
                 newest,
                 new TransactionSweep(log),
                 lastOffsetOfProducer,
-                rule.nowMs(),
-                rule.settings().compaction().deleteRetentionMs());
+                policy.nowMs(),
+                policy.settings().compaction().deleteRetentionMs());
         this.cleanEndOffset = sources.getLast().nextOffset();
     }
 
@@ -69,7 +73,7 @@ public final class SegmentCompaction implements Compaction {
         return sources;
     }
 
-    /// What to put in their place; empty when it failed or has not run.
+    /// The swap that replaces the sources. Empty if the compaction failed or has not run.
     public Optional<CompactionSwap> result() {
         if (!finished) return Optional.empty();
         List<Long> bases = sources.stream().map(Segment::baseOffset).toList();
@@ -90,7 +94,7 @@ public final class SegmentCompaction implements Compaction {
         }
     }
 
-    /// Deletes what it wrote, which nobody wants any more.
+    /// Deletes the output files of a compaction that will not be applied.
     public void discard() {
         try {
             for (Segment source : sources)
@@ -99,12 +103,12 @@ public final class SegmentCompaction implements Compaction {
             LOG.atWarn()
                     .addKeyValue("directory", files.directory().path())
                     .setCause(e)
-                    .log("compacted files not deleted");
+                    .log("could not delete the output of a discarded compaction");
         }
     }
 
     private interface BatchVisitor {
-        /// False ends the walk.
+        /// Returns false to stop.
         boolean visit(ByteBuffer batch) throws IOException;
     }
 
@@ -155,7 +159,7 @@ public final class SegmentCompaction implements Compaction {
         }
     }
 
-    /// Small neighbours share a successor.
+    /// Merges adjacent small segments into one output.
     private void copy() throws IOException {
         int first = 0;
         while (first < sources.size()) {
@@ -187,7 +191,7 @@ public final class SegmentCompaction implements Compaction {
         }
     }
 
-    /// One successor while it is written.
+    /// An output segment that is being written.
     private final class Output implements AutoCloseable {
         private final Disk.DiskFile file;
         private final Segment segment;
@@ -227,9 +231,9 @@ public final class SegmentCompaction implements Compaction {
             flush();
             file.sync();
             segment.seal();
-            Metadata facts = segment.facts();
-            files.indexes().files().writeCleaned(segment.baseOffset(), index, facts.index());
-            return facts;
+            Metadata metadata = segment.metadata();
+            files.indexes().files().writeCleaned(segment.baseOffset(), index, metadata.index());
+            return metadata;
         }
 
         @Override

@@ -11,21 +11,21 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Goes through the segments of a log with a compaction, from the first on, and knows of each batch what became of
-/// its transaction. One thread.
+/// Follows a compaction through the segments of a log, from the first one on, and knows the outcome of each batch's
+/// transaction. Not thread-safe.
 final class TransactionSweep {
     private final LogView log;
 
-    /// Those that were aborted and begin further on, in the order in which they begin.
+    /// The aborted transactions that start later, sorted by first offset.
     private final Deque<AbortedTransaction> ahead = new ArrayDeque<>();
 
-    /// Producers whose transaction here was aborted.
+    /// The producers whose current transaction was aborted.
     private final Set<Long> aborting = new HashSet<>();
 
     /// Producers that have written since their last marker.
     private final Set<Long> unended = new HashSet<>();
 
-    /// All transactions in the segments have ended.
+    /// All transactions in the compacted segments must have ended.
     TransactionSweep(LogView log) {
         this.log = log;
     }
@@ -52,10 +52,11 @@ final class TransactionSweep {
             aborting.add(ahead.remove().producerId());
     }
 
-    /// Passes a marker. True when nothing is left of what it ends.
+    /// Processes a marker. Returns true if no batch of its transaction is left.
     boolean endsNothing(ByteBuffer marker) {
         long producerId = BatchHeader.producerId(marker, 0);
-        // Also that of a transaction whose records are gone: the next one of its producer is another.
+        // Also consumes an aborted transaction whose records are gone, so that it is not confused with the
+        // producer's next one.
         reach(BatchHeader.baseOffset(marker, 0));
         aborting.remove(producerId);
         return !unended.remove(producerId);

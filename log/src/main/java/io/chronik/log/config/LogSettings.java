@@ -2,8 +2,8 @@ package io.chronik.log.config;
 
 import org.apache.kafka.common.record.TimestampType;
 
-/// The topic settings that a log obeys, under their Kafka names and in those units: `segment.bytes` is
-/// `segment().bytes()`. -1 means no limit where Kafka says so.
+/// The topic configs that a log uses, with Kafka's names and units: `segment.bytes` is `segment().bytes()`. As in
+/// Kafka, -1 means unlimited where the config allows it.
 public record LogSettings(
         SegmentSettings segment,
         RetentionSettings retention,
@@ -12,14 +12,14 @@ public record LogSettings(
         CompressionSettings compression,
         Durability durability) {
 
-    /// `segment.*`, and `index.interval.bytes`: when a segment is complete, and how much of it is in its index.
+    /// `segment.*` and `index.interval.bytes`: when a segment is rolled, and how densely it is indexed.
     public record SegmentSettings(int bytes, int indexBytes, int indexIntervalBytes, long ms, long jitterMs) {}
 
-    /// `retention.*`, which count when `cleanup.policy` has `delete`.
+    /// `retention.*`. Enabled when `cleanup.policy` includes `delete`.
     public record RetentionSettings(boolean enabled, long ms, long bytes) {}
 
-    /// `min.compaction.lag.ms` and so on, which count when `cleanup.policy` has `compact`. `deleteRetentionMs` is the
-    /// time of tombstones.
+    /// `min.compaction.lag.ms` and related configs. Enabled when `cleanup.policy` includes `compact`.
+    /// `deleteRetentionMs` is how long tombstones are kept.
     public record CompactionSettings(
             boolean enabled, long minLagMs, long maxLagMs, double minDirtyRatio, long deleteRetentionMs) {}
 
@@ -43,7 +43,7 @@ public record LogSettings(
     /// `compression.*`
     public record CompressionSettings(String type, int gzipLevel, int lz4Level, int zstdLevel) {}
 
-    /// `chronik.durability`: when the log counts an append as durable.
+    /// `chronik.durability`: when an append is considered durable.
     public enum Durability {
         FSYNC,
         PAGE_CACHE
@@ -63,7 +63,7 @@ public record LogSettings(
                 Durability.FSYNC);
     }
 
-    /// Of a log whose owner alone decides what goes: nothing is deleted or rolled by time, nor deleted by size.
+    /// Settings without retention or time-based rolling, for a log whose owner decides what to delete.
     public static LogSettings keepingAll(int segmentBytes) {
         LogSettings d = defaults();
         return d.withSegment(new SegmentSettings(

@@ -1,14 +1,18 @@
 package io.chronik.log.config;
 
-/// Bounds of one log directory, shared by all its partitions.
+/// The limits of one data directory, shared by all its partitions.
 ///
-/// `maxOpenFiles` segment files are kept open, none longer than twice `idleFileMs` after its last use;
-/// `indexCacheBytes` of sealed segments' indexes are kept in memory; a
-/// producer id is forgotten `producerIdExpirationMs` after its last append (`producer.id.expiration.ms`), or when a
-/// partition knows more than `maxProducersPerPartition`; `syncThreads` sync the files of one round; at most
-/// `recoveryThreads` partitions are recovered at once; recovery has to read at most about `checkpointBytes` of each
-/// partition after a crash; each half of the [CommitJournal] has `journalHalfBytes`, and where that is 0 there is none;
-/// all [DirectTails] together hold `tailBytes` at most.
+/// @param maxOpenFiles how many segment files are kept open
+/// @param indexCacheBytes the memory for the indexes of sealed segments
+/// @param producerIdExpirationMs how long a producer id is kept after its last append (`producer.id.expiration.ms`)
+/// @param maxProducersPerPartition above this number, a partition forgets its least recently active producers
+/// @param syncThreads how many threads fsync the files of one group commit
+/// @param recoveryThreads how many partitions are recovered at once
+/// @param checkpointBytes roughly the most that recovery has to read of each partition after a crash
+/// @param quarantineMs how long a quarantined partition is kept
+/// @param idleFileMs an unused segment file is closed after at most twice this time
+/// @param journalHalfBytes the size of each half of the commit journal; 0 disables it
+/// @param tailBytes the memory for direct I/O; 0 disables it
 public record LogStoreOptions(
         int maxOpenFiles,
         long indexCacheBytes,
@@ -68,7 +72,7 @@ public record LogStoreOptions(
                 tailBytes);
     }
 
-    /// Without them every log is written through the page cache.
+    /// Without direct tails, every log is written through the page cache.
     public LogStoreOptions withTails(boolean wanted) {
         return new LogStoreOptions(
                 maxOpenFiles,
@@ -84,7 +88,7 @@ public record LogStoreOptions(
                 wanted ? tailBytes : 0);
     }
 
-    /// For a log that is alone.
+    /// Options for a directory with a single log.
     public LogStoreOptions forOneLog(int openFiles, long indexBytes) {
         return new LogStoreOptions(
                 openFiles,

@@ -5,11 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// How many segment files may be open: half of what the process may have, since connections need descriptors too.
+/// How many segment files may be open: half of the process's descriptor limit, since connections need descriptors
+/// too.
 final class OpenFilesLimit {
     static final int LEAST = 100;
 
-    /// Where the process is not told.
+    /// Used when the process's limit is unknown.
     static final int USUAL = 1_000;
 
     static final int MOST = 10_000;
@@ -24,7 +25,7 @@ final class OpenFilesLimit {
         }
     }
 
-    /// `limits` as Linux tells them. Java raises the soft limit to the hard one when it starts.
+    /// `limits` are the lines of `/proc/self/limits`. The JVM raises the soft limit to the hard limit at startup.
     static int of(List<String> limits) {
         for (String line : limits) {
             if (!line.startsWith("Max open files")) continue;

@@ -6,9 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A thread of a log directory for what no event may wait for. One does checkpoints, unlinking and closing files that
-/// nobody uses; its queue is bounded by the logs: each has a checkpoint and its removed segments in it. Another one
-/// syncs the files that the commit journal was about. A thread begins with its first task.
+/// A [BackgroundExecutor] on one daemon thread, which starts with the first task. The queue has no limit of its
+/// own. The logs bound it: each has at most a checkpoint and its deleted segments in it.
 public final class BackgroundThread implements BackgroundExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThread.class);
 
@@ -32,7 +31,7 @@ public final class BackgroundThread implements BackgroundExecutor {
         try {
             var _ = thread.schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closing) {
-            // Nothing is delayed any more.
+            // The executor is closed, which drops delayed tasks anyway.
         }
     }
 
@@ -40,7 +39,7 @@ public final class BackgroundThread implements BackgroundExecutor {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.atError().setCause(e).log("background work of a log directory failed");
+            LOG.atError().setCause(e).log("a background task of the data directory failed");
         }
     }
 
@@ -49,7 +48,9 @@ public final class BackgroundThread implements BackgroundExecutor {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(1, TimeUnit.MINUTES)) {
-                LOG.atWarn().addKeyValue("thread", name).log("background work of the log directory goes on");
+                LOG.atWarn()
+                        .addKeyValue("thread", name)
+                        .log("a background task of the data directory is still running after a minute");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// A small text file that is replaced as a whole: lines, and a last line `crc <CRC-32C of the lines, hexadecimal>`.
-/// It is read as written or not at all.
+/// A small text file that is replaced atomically. Its last line is `crc <CRC-32C of the other lines, in hex>`, so a
+/// read returns either exactly what was written or nothing.
 public record CheckpointFile(Disk disk, Path path) {
     private static final String CRC = "crc ";
 
-    /// Whether the content must be on disk before it replaces the old one.
+    /// Whether the new content is fsynced before it replaces the old file.
     public enum Sync {
         BEFORE_RENAME,
         LATER
     }
 
-    /// Replaces the content. The new name is durable after a sync of the directory only.
+    /// Replaces the content. The rename is durable only after the directory is fsynced.
     public void write(List<String> lines, Sync sync) throws IOException {
         StringBuilder text = new StringBuilder();
         for (String line : lines) text.append(line).append('\n');
@@ -37,7 +37,7 @@ public record CheckpointFile(Disk disk, Path path) {
         return (int) crc.getValue();
     }
 
-    /// Writes `content` beside `path` and renames it over it.
+    /// Writes `content` to a temporary file and renames it to `path`.
     public static void replace(Disk disk, Path path, ByteBuffer content, Sync sync) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         disk.delete(temporary);
@@ -54,7 +54,7 @@ public record CheckpointFile(Disk disk, Path path) {
         }
     }
 
-    /// The lines without the last one; empty when the file is missing or not as it was written.
+    /// The lines without the CRC line. Empty if the file is missing or corrupt.
     public Optional<List<String>> read() throws IOException {
         Optional<ByteBuffer> bytes = readAll(disk, path);
         if (bytes.isEmpty()) return Optional.empty();
@@ -67,7 +67,7 @@ public record CheckpointFile(Disk disk, Path path) {
         return Optional.of(new ArrayList<>(text.substring(0, crcAt).lines().toList()));
     }
 
-    /// The whole file, which is small; empty when it is missing.
+    /// Reads a small file completely. Empty if it is missing.
     public static Optional<ByteBuffer> readAll(Disk disk, Path path) throws IOException {
         try (Disk.DiskFile file = disk.open(path, false)) {
             ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));

@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A file whose writes pass by the page cache as long as its file system takes them. Some open a file so and refuse
-/// its writes, or want them in larger blocks than ours: those go through the cache, and the sync tells whether they
-/// arrived. One thread at a time.
+/// A file that is written with direct I/O, and falls back to buffered I/O after the first failed write. Some file
+/// systems accept `O_DIRECT` on open but reject the writes, or need a larger alignment. Not thread-safe.
 final class DirectFile implements DiskFile {
     private static final Logger LOG = LoggerFactory.getLogger(DirectFile.class);
 
@@ -33,17 +32,17 @@ final class DirectFile implements DiskFile {
             file.write(source, position);
         } catch (IOException e) {
             if (!direct) throw e;
-            leaveDirect(e);
+            fallBackToPageCache(e);
             file.write(source.position(begin), position);
         }
     }
 
-    private void leaveDirect(IOException refused) throws IOException {
+    private void fallBackToPageCache(IOException cause) throws IOException {
         DiskFile next = cached.open();
         LOG.atInfo()
                 .addKeyValue("file", path())
-                .addKeyValue("cause", refused.getMessage())
-                .log("no direct writes here: they go through the page cache");
+                .addKeyValue("cause", cause.getMessage())
+                .log("direct I/O failed for this file; writing it through the page cache");
         file.close();
         file = next;
         direct = false;

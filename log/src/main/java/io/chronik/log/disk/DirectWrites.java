@@ -5,20 +5,20 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Writes that pass by the page cache, to many files of one file system at once. Like any other they are durable when
-/// their file, or the file system, is synced afterwards.
+/// Direct I/O writes to many files of one file system at once. Like buffered writes, they are durable only after an
+/// fsync of the file or the file system.
 public interface DirectWrites extends AutoCloseable {
-    /// To write from. It begins at a page, and its content is undefined.
+    /// Allocates a page-aligned buffer to write from. Its content is undefined.
     ByteBuffer allocate(int bytes) throws IOException;
 
-    /// Returns a descriptor of the file, which exists.
+    /// Opens an existing file and returns its descriptor.
     int open(Path path) throws IOException;
 
-    /// Lets the file grow to `to`, by blocks of its own from `from` on. They read as zeros. After an exception it may
-    /// have grown by some of them.
+    /// Preallocates [from, to), extending the file. The new blocks read as zeros. After an exception, the file may
+    /// have grown by a part of the range.
     void reserve(int descriptor, long from, long to) throws IOException;
 
-    /// Returns, or throws, when none of them is under way any more. One caller at a time.
+    /// Returns or throws only when none of the writes is in progress any more. One caller at a time.
     void write(List<Write> writes) throws IOException;
 
     void close(int descriptor) throws IOException;
@@ -26,6 +26,7 @@ public interface DirectWrites extends AutoCloseable {
     @Override
     void close() throws IOException;
 
-    /// `pieces`, one behind the other, within the file. All is in whole blocks, of memory from [#allocate].
+    /// Writes `pieces` consecutively at `position`, within the file's size. The position and lengths are multiples
+    /// of the block size, and the memory comes from [#allocate].
     record Write(int descriptor, long position, List<ByteBuffer> pieces) {}
 }

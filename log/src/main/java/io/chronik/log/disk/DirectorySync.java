@@ -4,8 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Makes the names in one directory durable for many who created some: those who ask while a sync runs share the
-/// next.
+/// Fsyncs one directory for many callers. Callers that arrive during an fsync share the next one.
 public final class DirectorySync {
     private final Disk disk;
     private final Path directory;
@@ -21,7 +20,7 @@ public final class DirectorySync {
         return directory;
     }
 
-    /// Returns when what the caller did in the directory before is durable.
+    /// Returns when the caller's earlier changes to the directory are durable.
     public void sync() throws IOException {
         long mine = asked.incrementAndGet();
         synchronized (this) {

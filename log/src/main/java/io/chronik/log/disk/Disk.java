@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// The only way to files. Paths are absolute or relative to the process, as `java.nio.file` has them.
-/// Calls block; none is made on a thread that may be interrupted (an interrupt closes a FileChannel for everyone).
+/// The log's only access to files, so that tests can replace it with a simulated disk. Calls block. Never call it
+/// on a thread that may be interrupted: an interrupt closes a `FileChannel` for all its users.
 public interface Disk {
     /// The alignment that direct I/O needs of buffers, positions and lengths.
     int PAGE_BYTES = 4096;
@@ -16,18 +16,18 @@ public interface Disk {
     /// Opens for reading and writing; creates the file when it is missing and `create` is set.
     DiskFile open(Path path, boolean create) throws IOException;
 
-    /// Opens the file, which exists, for writes that pass by the page cache where there is a way to. Each is of whole
-    /// pages of 4 KiB at a multiple of that, from a direct buffer that is aligned so.
+    /// Opens an existing file for direct I/O where that is available. Each write must cover whole pages at a
+    /// page-aligned position, and come from a page-aligned direct buffer.
     default DiskFile openUncached(Path path) throws IOException {
         return open(path, false);
     }
 
-    /// Opens the file, which exists, for reading only: it may be one that the process must not write to.
+    /// Opens an existing file read-only. The process need not have write permission.
     default DiskFile openToRead(Path path) throws IOException {
         return open(path, false);
     }
 
-    /// Such a buffer, of at least `bytes`, for writes to `path`. Its content is undefined.
+    /// A buffer of at least `bytes` for direct writes to `path`. Its content is undefined.
     default ByteBuffer uncachedBuffer(Path path, int bytes) throws IOException {
         return ByteBuffer.allocateDirect(bytes + 2 * PAGE_BYTES).alignedSlice(PAGE_BYTES);
     }
@@ -39,11 +39,11 @@ public interface Disk {
 
     boolean exists(Path path) throws IOException;
 
-    /// Bytes in the file at `path`, which exists.
+    /// The size of an existing file.
     long size(Path path) throws IOException;
 
-    /// When the content of the file at `path`, which exists, was last changed, by the clock of its file system. Copies
-    /// and restored files may have any time.
+    /// The modification time of an existing file, by the file system's clock. Copied and restored files can have
+    /// any time.
     long modifiedMs(Path path) throws IOException;
 
     /// Atomic within one directory; durable only after [#syncDirectory].
@@ -55,8 +55,8 @@ public interface Disk {
     /// Makes creations, renames and deletions in `directory` durable.
     void syncDirectory(Path directory) throws IOException;
 
-    /// Takes the lock that `path` stands for, until it is closed or the process ends. Throws when another process,
-    /// or this one, has it.
+    /// Locks `path` until the result is closed or the process ends. Throws if any process, including this one,
+    /// holds the lock.
     AutoCloseable lock(Path path) throws IOException;
 
     /// Free bytes of the file system that holds `path`.
@@ -65,31 +65,31 @@ public interface Disk {
     /// Size in bytes of the file system that holds `path`.
     long totalBytes(Path path) throws IOException;
 
-    /// A way to make all of the file system that holds `directory` durable at once; empty where there is none.
+    /// `syncfs` for the file system that holds `directory`. Empty where it is unavailable.
     default Optional<FileSystemSync> fileSystemSync(Path directory) throws IOException {
         return Optional.empty();
     }
 
-    /// For files below `directory`. Throws where there are none, and says why.
+    /// Direct I/O for the files below `directory`. Throws with the reason where it is unavailable.
     default DirectWrites directWrites(Path directory) throws IOException {
-        throw new IOException("this disk has no direct writes");
+        throw new IOException("this disk does not support direct I/O");
     }
 
-    /// Lets the operating system forget what it holds in memory of [from, to) of the file at `path`. A hint: what is
-    /// read or written does not change, and where there is no such call nothing happens.
+    /// Advises the operating system to drop [from, to) of a file from the page cache. The file's content does not
+    /// change, and where the call is unavailable nothing happens.
     default void dropCached(Path path, long from, long to) throws IOException {}
 
     /// See [#fileSystemSync].
     interface FileSystemSync extends AutoCloseable {
-        /// Makes everything written to the file system before durable: contents, sizes and names. After one failure
-        /// nothing may be assumed about earlier writes.
+        /// Makes all earlier writes to the file system durable: contents, sizes and directory entries. After a
+        /// failure, nothing may be assumed about earlier writes.
         void sync() throws IOException;
 
         @Override
         void close() throws IOException;
     }
 
-    /// An open file. Positional: it has no cursor. Reads and syncs may come from any thread.
+    /// An open file with positional reads and writes. Reads and fsyncs may come from any thread.
     interface DiskFile extends AutoCloseable {
         Path path();
 
@@ -105,8 +105,8 @@ public interface Disk {
 
         void truncate(long sizeBytes) throws IOException;
 
-        /// Makes the content and size durable (fdatasync). After one failure nothing may be assumed about earlier
-        /// writes.
+        /// Makes the content and size durable (fdatasync). After one failure nothing may be assumed about
+        /// earlier writes.
         void sync() throws IOException;
 
         /// The channel behind this file, when there is one, for sendfile.

@@ -4,12 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Keeps records out of the last of a disk. What makes room again has to be written itself: that a topic is deleted or
-/// keeps less, and where a log begins when its oldest segments go. Asks the disk once for many appends. Any thread.
+/// Keeps a reserve of free disk space that records may not use. Freeing space needs writes of its own: the metadata
+/// that deletes a topic or lowers its retention, and a log's new start offset. Free space is queried once for many
+/// appends. Thread-safe.
 public final class DiskSpace {
     private static final long MOST_KEPT_BYTES = 64L << 20;
 
-    /// Of a small disk so much is kept.
+    /// On a small disk, the reserve is the total size divided by this.
     private static final int KEPT_SHARE = 32;
 
     private static final long ASK_AFTER_BYTES = 16L << 20;
@@ -20,7 +21,7 @@ public final class DiskSpace {
     private final Path directory;
     private final long keptBytes;
 
-    /// May be written before the disk is asked again.
+    /// How many bytes may be written before free space is queried again.
     private final AtomicLong grantedBytes = new AtomicLong();
 
     private volatile boolean ample = true;
@@ -35,24 +36,23 @@ public final class DiskSpace {
         return new DiskSpace(disk, directory, Math.min(MOST_KEPT_BYTES, disk.totalBytes(directory) / KEPT_SHARE));
     }
 
-    /// For a log that may have all there is.
+    /// No reserve: the log may fill the disk.
     public static DiskSpace all(Disk disk, Path directory) {
         return new DiskSpace(disk, directory, 0);
     }
 
-    /// For `bytes` of records. Throws [DiskFull] when they would need what is kept.
+    /// Accounts for `bytes` of records. Throws [DiskFull] if they would use the reserve.
     public void take(int bytes) throws DiskFull {
-        // Some file systems do not tell their size: those are full when they say so.
+        // Some file systems report no size. They have no reserve, and are full when a write fails.
         if (keptBytes == 0 || grantedBytes.addAndGet(-bytes) >= 0) return;
         long left = usableBytes() - keptBytes - bytes;
         ample = left >= AMPLE_BYTES;
-        // Others write to the disk, too.
+        // Grant only half, because other processes write to the disk too.
         grantedBytes.set(Math.clamp(left / 2, 0, ASK_AFTER_BYTES));
-        if (left < 0)
-            throw new DiskFull("the disk is full, but for what the node itself needs (" + keptBytes + " bytes)");
+        if (left < 0) throw new DiskFull("the disk is full except for the node's reserve (" + keptBytes + " bytes)");
     }
 
-    /// Whether files may take blocks ahead of their records, and nobody misses them.
+    /// Whether there is enough free space to preallocate blocks.
     public boolean isAmple() {
         return ample;
     }
@@ -65,7 +65,7 @@ public final class DiskSpace {
         }
     }
 
-    /// There may be some room, and none for records.
+    /// Only the reserve is left.
     public static final class DiskFull extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The real file system. Stateless; safe on any thread that nobody interrupts.
+/// The real file system. Stateless, and safe on any thread that is never interrupted.
 public final class FileDisk implements Disk {
     private static final Set<OpenOption> OPEN = Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
     private static final Set<OpenOption> CREATE =
@@ -51,7 +51,8 @@ public final class FileDisk implements Disk {
                 : Disk.super.uncachedBuffer(path, bytes);
     }
 
-    /// `com.sun.nio.file.ExtendedOpenOption.DIRECT`, which the compiler calls internal.
+    /// Finds `com.sun.nio.file.ExtendedOpenOption.DIRECT` by reflection, because the compiler warns that it is
+    /// internal.
     private static Optional<OpenOption> direct() {
         try {
             Object[] options =
@@ -104,8 +105,8 @@ public final class FileDisk implements Disk {
         Files.deleteIfExists(path);
     }
 
-    /// Some network and FUSE file systems have no such call, and answer that it is invalid: their names are as
-    /// durable as they get.
+    /// Some network and FUSE file systems cannot fsync a directory and return EINVAL. That is ignored, since they
+    /// offer nothing stronger.
     @Override
     public void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -121,7 +122,7 @@ public final class FileDisk implements Disk {
         try {
             if (channel.tryLock() != null) return channel;
         } catch (OverlappingFileLockException ours) {
-            // Answered below, as if it were another process.
+            // This process holds the lock. It is reported below, like a lock of another process.
         }
         channel.close();
         throw new IOException(path + " is locked: another process uses this directory");
@@ -129,7 +130,8 @@ public final class FileDisk implements Disk {
 
     @Override
     public long usableBytes(Path path) throws IOException {
-        // One call, where a file store reads the table of mounts; but it says 0 for any error, too.
+        // File.getUsableSpace is one system call, whereas a FileStore reads the mount table. But it returns 0 on
+        // any error.
         long usable = path.toFile().getUsableSpace();
         return usable > 0 ? usable : Files.getFileStore(path).getUsableSpace();
     }
@@ -150,7 +152,7 @@ public final class FileDisk implements Disk {
         return LinuxDirectWrites.of(directory);
     }
 
-    /// Through a descriptor of its own: a FileChannel does not tell its.
+    /// Opens a descriptor of its own, because a `FileChannel` does not expose one.
     @Override
     public void dropCached(Path path, long from, long to) throws IOException {
         if (LinuxCalls.here().isEmpty()) return;

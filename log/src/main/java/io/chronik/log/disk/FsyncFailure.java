@@ -2,12 +2,12 @@ package io.chronik.log.disk;
 
 import java.io.IOException;
 
-/// A sync failed. What it was to make durable may be lost for good, and a later sync would not tell: whoever asked for
-/// it, the process ends.
+/// An fsync failed. The data may be permanently lost, and a later fsync would not report that, so the process stops
+/// regardless of which component made the call.
 public final class FsyncFailure extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /// One call that makes something durable, and nothing else.
+    /// A call that makes data durable and does nothing else.
     @FunctionalInterface
     public interface Sync {
         void run() throws IOException;

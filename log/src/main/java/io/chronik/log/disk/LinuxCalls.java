@@ -24,12 +24,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The calls of the C library that Java has no method for. Linked when the first of them is needed, which takes some
-/// tens of milliseconds; on Linux only. Any thread.
+/// The libc functions and system calls that Java has no API for. They are linked on first use, which takes tens of
+/// milliseconds. Linux only. Thread-safe.
 final class LinuxCalls {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxCalls.class);
 
-    /// The same on x86 and ARM, which O_DIRECTORY is not.
+    /// These flags have the same value on x86 and ARM, unlike O_DIRECTORY.
     private static final int READ_ONLY = 0x80000; // O_RDONLY | O_CLOEXEC
 
     private static final String PROCESSOR = System.getProperty("os.arch", "");
@@ -40,11 +40,11 @@ final class LinuxCalls {
     private static final int MAX_TEXT_BYTES = 1_000;
     private static final int POSIX_FADV_DONTNEED = 4;
 
-    /// How Java reads the library's texts.
+    /// The charset in which Java decodes libc's strings.
     static final Charset TEXT =
             Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
 
-    /// The functions of the library.
+    /// The libc functions.
     private enum Function {
         SYNCFS,
         FDATASYNC,
@@ -59,12 +59,12 @@ final class LinuxCalls {
 
     private final Map<Function, MemorySegment> addresses = new EnumMap<>(Function.class);
 
-    /// Empty where the platform does not have them or does not let us: not Linux, or forbidden by a sandbox.
+    /// Empty if this is not 64-bit Linux, or a sandbox forbids native calls.
     static Optional<LinuxCalls> here() {
         return Linked.CALLS;
     }
 
-    /// Calls of the kernel that are made by their number, as the C library has no function for most of them.
+    /// System calls that are made by number, because libc has no wrapper for most of them.
     enum Numbered {
         MADVISE(28, 233),
         FALLOCATE(285, 47),
@@ -84,8 +84,8 @@ final class LinuxCalls {
         }
     }
 
-    /// Linking takes its time for each signature, so all functions are called by the same: on 64 bits their numbers and
-    /// pointers travel in the same registers, and those that a function does not take do no harm.
+    /// Each signature takes time to link, so all functions share one. On 64-bit platforms, integers and pointers
+    /// are passed in the same registers, and surplus arguments are harmless.
     private static final class AnyFunction {
         @SuppressWarnings("restricted") // See above.
         static final MethodHandle CALL = Linker.nativeLinker()
@@ -95,7 +95,7 @@ final class LinuxCalls {
                         Linker.Option.captureCallState("errno"),
                         Linker.Option.firstVariadicArg(1));
 
-        /// Where `errno` is after a call.
+        /// The layout that receives `errno` after a call.
         static final StructLayout STATE = Linker.Option.captureStateLayout();
 
         static final long ERRNO_AT = STATE.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
@@ -115,7 +115,7 @@ final class LinuxCalls {
                                 "cause",
                                 Objects.requireNonNullElse(forbidden.getCause(), forbidden)
                                         .getMessage())
-                        .log("no syncfs here: files are synced one by one");
+                        .log("native calls are unavailable, so there is no syncfs; files are fsynced one by one");
                 return Optional.empty();
             }
         }
@@ -125,18 +125,19 @@ final class LinuxCalls {
         SymbolLookup symbols = Linker.nativeLinker().defaultLookup();
         for (Function each : Function.values())
             addresses.put(each, symbols.findOrThrow(each.name().toLowerCase(Locale.ROOT)));
-        // Does nothing: who may not call at all learns it here.
+        // free(NULL) does nothing, but fails here if native calls are forbidden.
         var _ = invoke(Function.FREE, 0, 0, 0, 0);
     }
 
-    /// What the C library says for an errno, in the language of the process: as Java puts it into its exceptions.
+    /// The message for an errno in the process's locale, which is what Java puts into its exceptions.
     @SuppressWarnings("restricted") // It ends before.
     String errorText(int number) {
         long text = invoke(Function.STRERROR, number, 0, 0, 0);
         return MemorySegment.ofAddress(text).reinterpret(MAX_TEXT_BYTES).getString(0, TEXT);
     }
 
-    /// Memory that takes none before it is touched, unlike Java's. It is freed when nothing refers to it.
+    /// Allocates memory that is not resident until it is touched, unlike a direct buffer. It is freed when it
+    /// becomes unreachable.
     @SuppressWarnings("restricted") // It has that size.
     MemorySegment allocate(long bytes, long alignment) throws IOException {
         long address = invoke(Function.ALIGNED_ALLOC, alignment, bytes, 0, 0);
@@ -146,12 +147,12 @@ final class LinuxCalls {
         });
     }
 
-    /// To read, a file or a directory.
+    /// Opens a file or directory for reading.
     int open(Path path) throws IOException {
         return open(path, READ_ONLY);
     }
 
-    /// To write past the page cache.
+    /// Opens a file for direct writes.
     int openDirect(Path path) throws IOException {
         return open(path, WRITE_ONLY | ofProcessor(DIRECT_ON_X86, DIRECT_ON_ARM));
     }
@@ -160,7 +161,7 @@ final class LinuxCalls {
         return switch (PROCESSOR) {
             case "amd64" -> onX86;
             case "aarch64" -> onArm;
-            default -> throw new IOException("not made for " + PROCESSOR);
+            default -> throw new IOException("not supported on " + PROCESSOR);
         };
     }
 
@@ -183,13 +184,13 @@ final class LinuxCalls {
         call(Function.CLOSE, descriptor, path);
     }
 
-    /// Tells the kernel that nobody needs [from, to) of the file in memory. Pages that are not on disk yet stay. Some
-    /// file systems and sandboxes refuse, and nothing depends on the answer.
+    /// Advises the kernel to drop [from, to) of the file from the page cache. Dirty pages stay. The result is
+    /// ignored, because some file systems and sandboxes reject the call.
     void dropCached(int descriptor, long from, long to) {
         var _ = invoke(Function.POSIX_FADVISE, descriptor, from, to - from, POSIX_FADV_DONTNEED);
     }
 
-    /// A fifth argument is 0. `path` is what it is about.
+    /// Makes a system call whose fifth argument, if it has one, is 0. `path` is for the error message.
     int call(Numbered which, Path path, long first, long second, long third, long fourth) throws IOException {
         return call(Function.SYSCALL, which, path, ofProcessor(which.onX86, which.onArm), first, second, third, fourth);
     }
@@ -198,7 +199,7 @@ final class LinuxCalls {
         var _ = call(function, function, path, descriptor, 0, 0, 0, 0);
     }
 
-    /// Of a function that returns an `int`, and less than 0 when it has failed. `name` and `path` say what has.
+    /// Calls a function that returns a negative `int` on failure. `name` and `path` are for the error message.
     private int call(Function function, Enum<?> name, Path path, long a, long b, long c, long d, long e)
             throws IOException {
         try (Arena arena = Arena.ofConfined()) {
@@ -207,7 +208,7 @@ final class LinuxCalls {
                 int result = (int) invoke(function, state, a, b, c, d, e);
                 if (result >= 0) return result;
                 int error = state.get(JAVA_INT, AnyFunction.ERRNO_AT);
-                // A signal came before it has begun; but a descriptor is closed all the same.
+                // Retry after EINTR, except for close, which has closed the descriptor anyway.
                 if (error != EINTR)
                     throw new IOException(
                             name.name().toLowerCase(Locale.ROOT) + " of " + path + " failed: errno " + error);
@@ -216,7 +217,7 @@ final class LinuxCalls {
         }
     }
 
-    /// Of a function that has no errno.
+    /// Calls a function whose errno is not needed.
     private long invoke(Function function, long a, long b, long c, long d) {
         try (Arena arena = Arena.ofConfined()) {
             return invoke(function, arena.allocate(AnyFunction.STATE), a, b, c, d, 0);

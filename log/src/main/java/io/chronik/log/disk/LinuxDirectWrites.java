@@ -13,15 +13,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 
-/// `O_DIRECT` and the kernel's asynchronous I/O (`io_submit(2)`): the device gets all writes with one call.
+/// Direct I/O with `O_DIRECT` and Linux AIO (`io_submit(2)`), which submits many writes with one system call.
 final class LinuxDirectWrites implements DirectWrites {
-    /// These write into the blocks that were reserved, and keep the page cache in step with direct writes.
+    /// These file systems write into preallocated blocks, and keep the page cache coherent with direct writes.
     private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
 
     private static final int AT_ONCE = 64;
     private static final short IOCB_CMD_PWRITEV = 8;
 
-    // struct iocb; its first field comes back in the first of its io_event.
+    // struct iocb. Its first field is returned as the first field of its io_event.
     private static final long IOCB_BYTES = 64;
     private static final long OPCODE_AT = 16;
     private static final long DESCRIPTOR_AT = 20;
@@ -46,11 +46,11 @@ final class LinuxDirectWrites implements DirectWrites {
         }
     }
 
-    /// Throws where there are none, and says why.
+    /// Throws with the reason where direct I/O is unavailable.
     static DirectWrites of(Path directory) throws IOException {
-        LinuxCalls calls = LinuxCalls.here().orElseThrow(() -> new IOException("the process can not call Linux"));
+        LinuxCalls calls = LinuxCalls.here().orElseThrow(() -> new IOException("native calls are unavailable"));
         String fileSystem = MountTable.fileSystemOf(directory);
-        if (!FILE_SYSTEMS.contains(fileSystem)) throw new IOException("not made for " + fileSystem);
+        if (!FILE_SYSTEMS.contains(fileSystem)) throw new IOException("not supported on " + fileSystem);
         return new LinuxDirectWrites(calls, directory);
     }
 
@@ -83,7 +83,7 @@ final class LinuxDirectWrites implements DirectWrites {
         }
     }
 
-    /// Its address.
+    /// Builds an iocb and returns its address.
     private static long request(Write write, Arena arena) {
         MemorySegment pieces = arena.allocate(JAVA_LONG, 2L * write.pieces().size());
         long bytes = 0;

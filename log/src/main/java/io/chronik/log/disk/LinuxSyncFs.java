@@ -8,14 +8,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `syncfs(2)` on the file system of one directory, with a flush of the device's cache behind it: ext4 without a
-/// journal writes inodes after its own flush. A write-back error that nobody has seen, also one from before this
-/// was opened, fails the call, whichever file of the file system it concerns: see [SyncfsSupport]. Any thread, one
-/// at a time.
+/// `syncfs(2)` on the file system of one directory, followed by an fdatasync that flushes the device's cache. The
+/// flush is needed because ext4 without a journal writes inodes after its own flush. The call fails on any
+/// unreported write-back error of the file system, even one in an unrelated file or from before this was opened;
+/// see [SyncfsSupport]. One caller at a time.
 final class LinuxSyncFs implements Disk.FileSystemSync {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxSyncFs.class);
 
-    private static final Set<Path> TOLD = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> LOGGED = ConcurrentHashMap.newKeySet();
 
     private final LinuxCalls calls;
     private final Path directory;
@@ -27,7 +27,7 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
         this.descriptor = calls.open(directory);
     }
 
-    /// Empty where the platform does not have it or does not let us, and where it would not tell of a failed write.
+    /// Empty where `syncfs` is unavailable or forbidden, or would not report failed writes.
     static Optional<Disk.FileSystemSync> of(Path directory) {
         try {
             Optional<String> unreliable = whyNot(directory);
@@ -47,13 +47,13 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
         return SyncfsSupport.whyNot(System.getProperty("os.version", ""), MountTable.fileSystemOf(directory));
     }
 
-    /// Said once, although several ask.
+    /// Logs the reason once per directory, although several components ask.
     private static Optional<Disk.FileSystemSync> none(Path directory, String reason) {
-        if (TOLD.add(directory)) {
+        if (LOGGED.add(directory)) {
             LOG.atInfo()
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", reason)
-                    .log("files are synced one by one, which is slower with many partitions");
+                    .log("syncfs is not used; files are fsynced one by one, which is slower with many partitions");
         }
         return Optional.empty();
     }

@@ -1,11 +1,11 @@
 package io.chronik.log.disk;
 
-/// The disk refused, or holds other bytes than were written. Nothing that was not durable before may be
-/// acknowledged; after a failed sync the process stops.
+/// An I/O operation on a log failed. Data that was not already durable must not be acknowledged. After a failed
+/// fsync, the process stops.
 public class LogFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /// True when the medium or a quota is full: appends fail, reads go on, and space may come back.
+    /// Whether the disk or a quota is full. Appends then fail, but reads continue and space may become free again.
     private final boolean diskFull;
 
     public LogFailure(String message, Throwable cause, boolean diskFull) {

@@ -27,7 +27,7 @@ final class MountTable {
                 Files.readAllBytes(MOUNTS), directory.toRealPath().toString().getBytes(LinuxCalls.TEXT));
     }
 
-    /// `path` is absolute and has no symbolic links.
+    /// `path` must be absolute and free of symbolic links.
     static String fileSystem(byte[] table, byte[] path) {
         String wanted = withSlash(new String(path, ISO_8859_1));
         String found = "an unknown file system";
@@ -37,7 +37,7 @@ final class MountTable {
             String[] fields = mount.split(" ", MOUNT_POINT + 2);
             if (separator < 0 || fields.length < MOUNT_POINT + 2) continue;
             String point = withSlash(unescaped(fields[MOUNT_POINT]));
-            // Of two mounts at one place, the later one covers the other.
+            // Of two mounts on the same path, the later one hides the earlier one.
             if (!wanted.startsWith(point) || point.length() < longest) continue;
             longest = point.length();
             found = mount.substring(separator + 3).split(" ", 2)[0];

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells Linux that a thread needs a processor soon after it wakes, and briefly (`sched_setattr(2)`). On a busy machine
-/// it then need not wait for the end of another one's turn, while the disk is idle. Its share of the processors stays,
-/// so anybody may ask; kernels before 6.12 take no notice.
+/// Requests a short scheduler time slice for a thread (`sched_setattr(2)`). On a busy machine the thread then runs
+/// soon after it wakes, instead of waiting for another thread's slice to end while the disk is idle. Its CPU share
+/// does not change, so no privileges are needed. Kernels before 6.12 ignore the request.
 public final class ShortTimeSlice {
     private static final Logger LOG = LoggerFactory.getLogger(ShortTimeSlice.class);
     private static final Path THREAD = Path.of("/proc/thread-self");
@@ -27,7 +27,7 @@ public final class ShortTimeSlice {
 
     private ShortTimeSlice() {}
 
-    /// For the calling thread, unless the operator has given it another policy than the usual one.
+    /// Applies to the calling thread, unless the operator has set a scheduling policy other than the default.
     public static void ask() {
         if (LinuxCalls.here().isEmpty()) return;
         LinuxCalls calls = LinuxCalls.here().get();
@@ -38,7 +38,7 @@ public final class ShortTimeSlice {
             attributes.set(JAVA_LONG, RUNTIME_AT, TURN_NS);
             var _ = calls.call(Numbered.SCHED_SETATTR, THREAD, 0, attributes.address(), 0, 0);
         } catch (IOException e) {
-            LOG.atDebug().setCause(e).log("the scheduler gives no short turns");
+            LOG.atDebug().setCause(e).log("could not set a short scheduler time slice");
         }
     }
 }

@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Where `syncfs(2)` tells of writes that have failed. Elsewhere it answers "done" for what is lost, so files are
-/// synced one by one there.
+/// Decides whether `syncfs(2)` reports failed writes on a given kernel and file system. Where it does not, it
+/// returns success for lost data, so each file is fsynced instead.
 final class SyncfsSupport {
-    /// These note a failed write for the whole file system. An overlayfs has the one below it written, but does not
-    /// look at what that has noted; FUSE and network file systems mostly do not hear of the call. A tmpfs writes
-    /// nothing.
+    /// These record write-back errors for the whole file system. An overlayfs syncs the file system below it but
+    /// ignores that one's errors, and most FUSE and network file systems never see the call. A tmpfs has no
+    /// write-back.
     private static final Set<String> REPORTING = Set.of("ext4", "ext3", "xfs", "btrfs", "tmpfs");
 
-    /// The first Linux that keeps such notes.
+    /// The first Linux version whose `syncfs` reports these errors.
     private static final int MAJOR = 5;
 
     private static final int MINOR = 8;
@@ -21,7 +21,8 @@ final class SyncfsSupport {
 
     private SyncfsSupport() {}
 
-    /// Why the call can't be relied on; empty where it can. `kernelRelease` is as uname has it.
+    /// The reason why `syncfs` is unreliable, or empty if it is reliable. `kernelRelease` is the output of
+    /// `uname -r`.
     static Optional<String> whyNot(String kernelRelease, String fileSystem) {
         Matcher release = RELEASE.matcher(kernelRelease);
         if (!release.matches()) return Optional.of("the kernel " + kernelRelease + " is unknown");

@@ -2,8 +2,8 @@ package io.chronik.log.disk;
 
 import java.util.function.IntFunction;
 
-/// What the operating system refuses, where something depends on it. Java tells the text only, in the language of the
-/// process and the words of its C library: so it is compared with what that library says for the number.
+/// The operating system errors that Chronik handles specially. Java exposes only an error's message, which depends
+/// on the locale and the libc, so the message is compared with what that libc returns for the errno.
 public enum SystemError {
     PERMISSION_DENIED(13, "Permission denied"),
     INVALID_ARGUMENT(22, "Invalid argument"),
@@ -17,7 +17,7 @@ public enum SystemError {
 
     private final int linuxNumber;
 
-    /// Also for where the library can't be asked.
+    /// Checked first, and also works where libc cannot be called.
     private final String english;
 
     SystemError(int linuxNumber, String english) {
@@ -25,8 +25,8 @@ public enum SystemError {
         this.english = english;
     }
 
-    /// Whether `thrown`, or what caused it, was thrown for this. Any thread; takes some tens of milliseconds when it is
-    /// not in English for the first time.
+    /// Whether `thrown` or one of its causes is this error. Any thread. The first call that does not match the
+    /// English text takes tens of milliseconds.
     public boolean isCauseOf(Throwable thrown) {
         return isCauseOf(
                 thrown,
@@ -34,12 +34,12 @@ public enum SystemError {
                         LinuxCalls.here().map(calls -> calls.errorText(number)).orElse(""));
     }
 
-    /// The medium, or what this user may have of it.
+    /// Whether the disk or the user's quota is full.
     public static boolean isDiskFull(Throwable thrown) {
         return NO_SPACE.isCauseOf(thrown) || QUOTA_EXCEEDED.isCauseOf(thrown);
     }
 
-    /// `texts` has the library's text for a number; an empty one is unknown.
+    /// `texts` returns libc's message for an errno, or an empty string if it is unknown.
     boolean isCauseOf(Throwable thrown, IntFunction<String> texts) {
         if (isSaid(thrown, english)) return true;
         String here = texts.apply(linuxNumber);

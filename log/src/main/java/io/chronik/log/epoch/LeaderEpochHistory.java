@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Which leader epoch wrote which offsets: (epoch, first offset), both strictly ascending (KIP-101). Immutable.
+/// The first offset of each leader epoch in a log, which Kafka calls the leader epoch cache (KIP-101). Epochs and
+/// offsets are both strictly ascending. Immutable.
 public record LeaderEpochHistory(List<Start> starts) {
     public static final LeaderEpochHistory EMPTY = new LeaderEpochHistory(List.of());
 
@@ -21,8 +22,8 @@ public record LeaderEpochHistory(List<Start> starts) {
                 : starts.getLast().epoch();
     }
 
-    /// `epoch` begins at `startOffset`. An epoch that ended without a record leaves no trace; an old epoch changes
-    /// nothing.
+    /// Adds `epoch` at `startOffset`, and drops earlier epochs that have no records. An epoch that is not newer
+    /// than the last one is ignored.
     public LeaderEpochHistory begin(int epoch, long startOffset) {
         if (epoch <= lastEpoch()) return this;
         List<Start> next = new ArrayList<>(before(startOffset).starts);
@@ -30,14 +31,14 @@ public record LeaderEpochHistory(List<Start> starts) {
         return new LeaderEpochHistory(next);
     }
 
-    /// Forgets epochs that begin at or above `endOffset`.
+    /// Drops the epochs that start at or above `endOffset`.
     public LeaderEpochHistory before(long endOffset) {
         if (starts.isEmpty() || starts.getLast().startOffset < endOffset) return this;
         return new LeaderEpochHistory(
                 starts.stream().filter(start -> start.startOffset < endOffset).toList());
     }
 
-    /// Forgets epochs that end at or below `startOffset`; the one that contains it begins there now.
+    /// Drops the epochs that end at or below `startOffset`. The epoch that contains that offset now starts there.
     public LeaderEpochHistory from(long startOffset) {
         if (starts.isEmpty() || starts.getFirst().startOffset >= startOffset) return this;
         List<Start> kept = new ArrayList<>();

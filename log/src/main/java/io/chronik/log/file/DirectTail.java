@@ -12,51 +12,75 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The file of a growing segment whose newest bytes are *held* in this process, and go to the disk past the page cache
-/// (ADR 0055). To its users it is the file that it was. What it can't do for them while it holds bytes, it does after
-/// it has *spilled* them into the page cache, for good.
+/// The file of an active segment while it is written with direct I/O (ADR 0055). An append only copies its bytes
+/// into a memory window of this process. A group commit later *writes them out* in whole blocks, and then fsyncs as
+/// usual. Callers see an ordinary [DiskFile].
 ///
-/// On the disk the file goes on with zeros until the tail is *trimmed*.
+/// ## States
 ///
-/// Any thread. The monitor guards the state, and is never held while [DirectTails] is called.
+/// A tail starts out *holding* bytes in memory. Anything that the window cannot serve *spills* the tail: sendfile,
+/// a read below the window, a truncation, a lack of memory or disk space, or a failed direct write. Spilling copies
+/// the unwritten bytes to the page cache, and from then on the tail passes every call to the buffered file. A
+/// spilled tail never holds bytes again.
+///
+/// ## Invariants while holding
+///
+/// - `window.begin() <= writtenTo <= end`. The file has every byte below `writtenTo`, and the window has every byte
+///   from its block-aligned start to `end`.
+/// - Memory is released only for bytes that are both written out and durable, because the commit journal reads the
+///   bytes that are not durable yet from the window.
+/// - The disk blocks for every held byte are already allocated, so a full disk fails the append and not the fsync.
+/// - Appends continue during a direct write but never change memory that the device is reading: full blocks are
+///   immutable, and the last partial block is written from a copy.
+///
+/// ## After a crash
+///
+/// Held bytes are lost unless the commit journal has them; if it does not, they were never reported as durable. The
+/// file ends with preallocated zeros, which recovery truncates as a torn tail. That is only safe in a log's last
+/// segment, so [DirectTails#end] trims the zeros and fsyncs before a segment is rolled.
+///
+/// ## Threads
+///
+/// The log's lane appends, the syncer and background threads write out, and any thread reads. The monitor guards
+/// all fields. It is never held during a call to [DirectTails], whose monitor comes first in the lock order.
 public final class DirectTail implements DiskFile {
     private static final byte[] ZEROS = new byte[4096];
 
     private final DirectTails tails;
     private final TailLimits limits;
     private final DiskFile cached;
-    private final Preallocation reservation;
+    private final Preallocation preallocation;
     private final TailMemory.Window window;
 
     private boolean holds = true;
-    /// The size of the file, for its users.
+    /// The file size that callers see.
     private long end;
-    /// The file has what is below.
+    /// All bytes below this position have been written out to the file.
     private long writtenTo;
-    /// The same when the write that is under way is done.
+    /// The value of `writtenTo` once the write in progress completes.
     private long writingTo;
 
-    private long endAtLastLook;
+    private long endAtLastCheck;
 
-    /// `window` has what `cached` has, up to its `end`.
+    /// `window` must already hold the bytes of `cached` from the window's start to `end`.
     DirectTail(
             DirectTails tails,
             TailLimits limits,
             DiskFile cached,
-            Preallocation reservation,
+            Preallocation preallocation,
             TailMemory.Window window,
             long end) {
         this.tails = tails;
         this.limits = limits;
         this.cached = cached;
-        this.reservation = reservation;
+        this.preallocation = preallocation;
         this.window = window;
         this.end = end;
         this.writtenTo = end;
-        this.endAtLastLook = end - limits.busyBytes();
+        this.endAtLastCheck = end - limits.busyBytes();
     }
 
-    // ---- As a file ----
+    // ---- DiskFile ----
 
     @Override
     public Path path() {
@@ -79,11 +103,12 @@ public final class DirectTail implements DiskFile {
         }
     }
 
-    /// Only what the disk has room for: it is too late to refuse it when it is written out.
+    /// Copies `source` into the window. Returns false if the tail is spilled, or there is no memory or disk space.
+    /// Space is allocated now because the append can no longer be rejected when it is written out.
     private synchronized boolean hold(ByteBuffer source, long position) {
-        Invariant.check(position == end, "a write at %d, and the file ends at %d", position, end);
+        Invariant.check(position == end, "write at position %d, but the file ends at %d", position, end);
         long newEnd = end + source.remaining();
-        if (!holds || !reservation.reaches(newEnd) || !window.growTo(newEnd)) return false;
+        if (!holds || !preallocation.reaches(newEnd) || !window.growTo(newEnd)) return false;
         for (ByteBuffer piece : window.pieces(end, newEnd)) {
             piece.put(0, source, source.position(), piece.limit());
             source.position(source.position() + piece.limit());
@@ -128,22 +153,23 @@ public final class DirectTail implements DiskFile {
         try {
             tails.spill(this);
             return cached.channel();
-        } catch (FsyncFailure told) {
+        } catch (FsyncFailure reported) {
             return Optional.empty();
         }
     }
 
     @Override
     public void close() {
-        throw new IllegalStateException("a tail is ended, not closed: " + path());
+        throw new IllegalStateException("a direct tail must be ended, not closed: " + path());
     }
 
-    /// The file has what is below `position` when this returns. Other tails are likely to be asked next, and go along.
+    /// Writes out everything below `position`. The other tails are written with it, since they are likely to be
+    /// next.
     void writeOutTo(long position) throws FsyncFailure {
         if (unwrittenBelow(position) > 0) tails.writeOutAll();
     }
 
-    // ---- For DirectTails ----
+    // ---- Called by DirectTails ----
 
     public synchronized boolean holds() {
         return holds;
@@ -153,13 +179,13 @@ public final class DirectTail implements DiskFile {
         return holds ? Math.max(0, position - writtenTo) : 0;
     }
 
-    /// The commit journal does not ask for what is below any more.
+    /// Releases the memory below `position`, as far as it is written out. The commit journal no longer needs it.
     synchronized void onDurable(long position) {
         window.forgetBelow(Math.min(position, writtenTo));
     }
 
-    /// What the file lacks; null when that is nothing. A last block that is not full goes from `spare`, with zeros
-    /// behind: appends go on meanwhile, and must not change what the device is reading.
+    /// The write that brings the file up to date, or null if it is. A partial last block is copied to `spare` and
+    /// padded with zeros, because appends continue and must not change memory that the device is reading.
     synchronized DirectWrites.@Nullable Write beginWrite(ByteBuffer spare) {
         writingTo = end;
         if (!holds || writtenTo == end) return null;
@@ -170,14 +196,15 @@ public final class DirectTail implements DiskFile {
             spare.put(window.pieces(lastBlock, end).getFirst());
             pieces.add(spare.put(ZEROS, 0, spare.remaining()).flip());
         }
-        return new DirectWrites.Write(reservation.descriptor(), from, pieces);
+        return new DirectWrites.Write(preallocation.descriptor(), from, pieces);
     }
 
     synchronized void onWritten() {
         writtenTo = writingTo;
     }
 
-    /// While no write is under way. From the beginning of a block: one that has failed may have spoilt all of it.
+    /// Must not run during a direct write. Starts at a block boundary, because a failed direct write may have
+    /// corrupted the whole block.
     synchronized void spill() throws IOException {
         if (!holds) return;
         long at = limits.blockOf(writtenTo);
@@ -187,18 +214,18 @@ public final class DirectTail implements DiskFile {
         }
         holds = false;
         window.forgetAll();
-        reservation.close();
+        preallocation.close();
     }
 
-    /// Cuts the zeros off.
+    /// Truncates the preallocated zeros.
     void trim() throws IOException {
         truncate(Long.MAX_VALUE);
     }
 
-    /// Whether it was of use since the last call.
+    /// Whether the tail still holds bytes and has been busy since the last call.
     synchronized boolean takeBusy() {
-        boolean busy = holds && end - endAtLastLook >= limits.busyBytes();
-        endAtLastLook = end;
+        boolean busy = holds && end - endAtLastCheck >= limits.busyBytes();
+        endAtLastCheck = end;
         return busy;
     }
 }

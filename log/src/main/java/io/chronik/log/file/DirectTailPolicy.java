@@ -2,7 +2,7 @@ package io.chronik.log.file;
 
 import io.chronik.log.config.LogSettings;
 
-/// Decides whether a log should have a [DirectTail]: when much is appended to it and nobody reads. On the owner's lane.
+/// Decides whether a log should get a [DirectTail]: when it is busy and nobody reads it. Owned by the log's lane.
 public final class DirectTailPolicy {
     private static final long WINDOW_MS = 1_000;
 
@@ -19,10 +19,10 @@ public final class DirectTailPolicy {
         readMs = nowMs;
     }
 
-    /// `bytes` more are durable. True once for all that it takes to be busy: who can't have a tail does not ask at
-    /// every sync.
+    /// Call when `bytes` more are durable. Returns true at most once per `busyBytes`, so that a log that cannot get
+    /// a tail does not try after every fsync.
     public boolean begins(long bytes, LogSettings settings, long nowMs) {
-        // A clock may be set back.
+        // The wall clock can go backwards.
         if (Math.abs(nowMs - windowBeginMs) > WINDOW_MS) {
             windowBeginMs = nowMs;
             windowBytes = 0;

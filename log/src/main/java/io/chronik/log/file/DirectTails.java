@@ -20,48 +20,49 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Begins, writes out and ends the [DirectTail]s of one directory. Any thread.
+/// Starts, writes out and ends the [DirectTail]s of one data directory. Thread-safe.
 ///
-/// What a tail holds has been appended. When it can't be brought into the file in any way, that is a failed sync.
+/// The bytes in a tail have already been appended. If they can be written neither with direct I/O nor through the
+/// page cache, that is treated as an fsync failure. After the first failed direct write, no new tails are started.
 ///
-/// Locks are taken in this order: that of a tail's end, a file's sync, this monitor, a tail's. This one is held while
-/// direct writes are under way.
+/// The lock order is: a [SegmentFile]'s lock for ending its tail, its lock for fsync, this monitor, a tail's
+/// monitor. This monitor is held during direct writes, so a spill never overlaps with one.
 public final class DirectTails implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DirectTails.class);
     private static final long SWEEP_MS = 2_000;
 
     private final Disk disk;
     private final Path directory;
-    private final DiskSpace room;
+    private final DiskSpace space;
     private final TailLimits limits;
     private final BackgroundExecutor background;
     private final AtomicReference<Throwable> failure;
     private final Consumer<Throwable> onSyncFailed;
 
-    /// Those that have a tail, each acquired once.
+    /// The files that have a tail. Each is acquired once.
     private final List<SegmentFile> files = new CopyOnWriteArrayList<>();
 
     private final AtomicBoolean writeOutScheduled = new AtomicBoolean();
-    /// From the first tail on.
-    private @Nullable Resources means;
+    /// Created with the first tail.
+    private @Nullable Resources resources;
 
-    private boolean givenUp;
+    private boolean disabled;
     private boolean sweepScheduled;
 
     private record Resources(DirectWrites writes, TailMemory memory) {}
 
-    /// `failure` and `onSyncFailed` are those of [LogServices].
+    /// `failure` holds the directory's first fsync failure, and `onSyncFailed` is told of it.
     public DirectTails(
             Disk disk,
             Path directory,
-            DiskSpace room,
+            DiskSpace space,
             TailLimits limits,
             BackgroundExecutor background,
             AtomicReference<Throwable> failure,
             Consumer<Throwable> onSyncFailed) {
         this.disk = disk;
         this.directory = directory;
-        this.room = room;
+        this.space = space;
         this.limits = limits;
         this.background = background;
         this.failure = failure;
@@ -84,58 +85,60 @@ public final class DirectTails implements AutoCloseable {
         return limits;
     }
 
-    // ---- Beginning ----
+    // ---- Starting ----
 
-    /// Gives a tail to `file`, which has none, if one can be had. It is durable up to `durableTo`. For the log's owner.
+    /// Starts a tail for `file` if memory, disk space and direct I/O are available. The file must have no tail, and
+    /// is durable up to `durableTo`. Called on the log's lane.
     public synchronized void begin(SegmentFile file, long durableTo, long sizeBytes) {
-        if (givenUp || files.size() >= limits.maxTails() || !room.isAmple()) return;
-        Resources found = means();
+        if (disabled || files.size() >= limits.maxTails() || !space.isAmple()) return;
+        Resources found = resources();
         if (found == null) return;
         TailMemory.Window window = found.memory.windowAt(limits.blockOf(durableTo));
         if (!window.growTo(sizeBytes)) return;
         try {
             file.beginTail(cached -> {
                 fill(window, cached, sizeBytes);
-                Preallocation reservation = new Preallocation(found.writes, room, limits, file.path(), sizeBytes);
-                return new DirectTail(this, limits, cached, reservation, window, sizeBytes);
+                Preallocation preallocation = new Preallocation(found.writes, space, limits, file.path(), sizeBytes);
+                return new DirectTail(this, limits, cached, preallocation, window, sizeBytes);
             });
             files.add(file);
             scheduleSweep();
         } catch (IOException e) {
             window.forgetAll();
-            LOG.atDebug().addKeyValue("file", file.path()).setCause(e).log("not written directly");
+            LOG.atDebug().addKeyValue("file", file.path()).setCause(e).log("could not start direct I/O for a segment");
         }
     }
 
     private static void fill(TailMemory.Window window, DiskFile cached, long sizeBytes) throws IOException {
-        if (cached.size() != sizeBytes) throw new IOException("it does not end with its last batch");
+        if (cached.size() != sizeBytes) throw new IOException("the file does not end with its last batch");
         long at = window.begin();
         for (ByteBuffer piece : window.pieces(at, sizeBytes)) at += cached.read(piece, at);
     }
 
-    private @Nullable Resources means() {
-        if (means != null) return means;
+    private @Nullable Resources resources() {
+        if (resources != null) return resources;
         try {
             DirectWrites writes = disk.directWrites(directory);
-            means = new Resources(writes, new TailMemory(writes, limits));
+            resources = new Resources(writes, new TailMemory(writes, limits));
         } catch (IOException e) {
-            giveUp(e);
+            disable(e);
         }
-        return means;
+        return resources;
     }
 
-    private void giveUp(IOException cause) {
-        if (givenUp) return;
-        givenUp = true;
+    private void disable(IOException cause) {
+        if (disabled) return;
+        disabled = true;
         LOG.atInfo()
                 .addKeyValue("directory", directory)
                 .addKeyValue("reason", cause.getMessage())
-                .log("busy logs are written through the page cache, which is slower");
+                .log("direct I/O is unavailable; busy logs are written through the page cache, which is slower");
     }
 
     // ---- Writing ----
 
-    /// `tail` is durable up to `position`, in its file or in the commit journal.
+    /// `tail` is durable up to `position`, in its file or in the commit journal. Schedules a write-out if too many
+    /// bytes are only in the journal.
     public void onDurable(DirectTail tail, long position) {
         tail.onDurable(position);
         boolean due = tail.unwrittenBelow(position) * files.size() > limits.maxJournaledBytes();
@@ -144,8 +147,8 @@ public final class DirectTails implements AutoCloseable {
             try {
                 writeOutAll();
                 writeOutScheduled.set(false);
-            } catch (FsyncFailure told) {
-                // Nothing is written any more.
+            } catch (FsyncFailure reported) {
+                // Already reported. The flag stays set, so that nothing more is written.
             }
         });
     }
@@ -159,10 +162,10 @@ public final class DirectTails implements AutoCloseable {
         writeOut(all);
     }
 
-    /// Their files have all that they held at the call. Where that fails it goes through the page cache, and the sync
-    /// tells whether it has arrived.
+    /// Writes out everything that the tails hold. If direct I/O fails, the tails are spilled to the page cache, and
+    /// the following fsync shows whether the bytes reached the disk.
     synchronized void writeOut(List<DirectTail> some) throws FsyncFailure {
-        Resources found = Objects.requireNonNull(means);
+        Resources found = Objects.requireNonNull(resources);
         List<DirectWrites.Write> writes = new ArrayList<>(some.size());
         for (DirectTail tail : some) {
             DirectWrites.Write write = tail.beginWrite(found.memory.spareBlock(writes.size()));
@@ -173,11 +176,11 @@ public final class DirectTails implements AutoCloseable {
             some.forEach(DirectTail::onWritten);
         } catch (IOException e) {
             for (DirectTail tail : some) spill(tail);
-            giveUp(e);
+            disable(e);
         }
     }
 
-    /// From now on `tail` is in the page cache.
+    /// Moves the bytes of `tail` to the page cache, where all its further writes go too.
     void spill(DirectTail tail) throws FsyncFailure {
         if (!tail.holds()) return;
         synchronized (this) {
@@ -197,8 +200,9 @@ public final class DirectTails implements AutoCloseable {
 
     // ---- Ending ----
 
-    /// When this returns `file` has no tail and no zeros at its end, on the disk too: recovery would take them for lost
-    /// writes, and drop the segments behind. Or a sync has failed, and nothing is acknowledged any more.
+    /// Removes the tail of `file`, trims the preallocated zeros and fsyncs. Recovery would take zeros in the middle
+    /// of a log for lost writes, and drop the following segments. If this fails, the directory's `failure` is set
+    /// and nothing is acknowledged any more.
     public void end(SegmentFile file) {
         if (failure.get() != null) return;
         try {
@@ -208,12 +212,12 @@ public final class DirectTails implements AutoCloseable {
                 orFail(() -> file.sync(failure));
                 files.remove(file);
             });
-        } catch (FsyncFailure told) {
-            // It goes on showing what it holds.
+        } catch (FsyncFailure reported) {
+            // Already reported. The tail stays in place, so that its bytes remain readable.
         }
     }
 
-    /// The same for whoever need not wait for it.
+    /// Like [#end], but in the background.
     public void endSoon(SegmentFile file) {
         background.after(0, () -> end(file));
     }
@@ -235,17 +239,17 @@ public final class DirectTails implements AutoCloseable {
         }
     }
 
-    /// After the logs were closed.
+    /// Call after all logs are closed.
     @Override
     public void close() {
         background.close();
         files.forEach(this::end);
         synchronized (this) {
-            givenUp = true;
+            disabled = true;
             try {
-                if (means != null) means.writes.close();
+                if (resources != null) resources.writes.close();
             } catch (IOException e) {
-                LOG.atWarn().addKeyValue("directory", directory).setCause(e).log("closing a descriptor failed");
+                LOG.atWarn().addKeyValue("directory", directory).setCause(e).log("could not close a file descriptor");
             }
         }
     }

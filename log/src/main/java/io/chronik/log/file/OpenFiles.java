@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Bounds how many files of a log directory are open, and for how long. When the bound is reached, and at every sweep,
-/// the ones not used since they were last looked at are closed (second chance); files in use stay open even beyond the
-/// bound. A sweep comes some seconds after a file was opened, and again while there are any: with none open nothing
-/// runs. Any thread; taking an open file takes no lock.
+/// Limits how many segment files of a data directory are open, and for how long. At the limit, and in a periodic
+/// sweep, it closes the files that have not been used since the last check (second-chance eviction). Files in use
+/// stay open even above the limit. Sweeps are scheduled only while files are open. Thread-safe; acquiring a file
+/// that is already open takes no lock.
 public final class OpenFiles {
     private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
 
-    /// How many files an open looks at to find some that may go: also with thousands of files in use it costs no more.
+    /// How many files one eviction examines, so that an open stays cheap even when thousands of files are in use.
     private static final int LOOKS = 16;
 
     private final Disk disk;
@@ -28,7 +28,7 @@ public final class OpenFiles {
     private final Set<SegmentFile> open = new LinkedHashSet<>();
     private boolean sweepScheduled;
 
-    /// `afterPause` runs what it is given once, later.
+    /// `afterPause` runs its argument once, after a delay.
     public OpenFiles(Disk disk, int limit, Consumer<Runnable> afterPause) {
         this.disk = disk;
         this.limit = limit;
@@ -58,7 +58,7 @@ public final class OpenFiles {
         afterPause.accept(this::sweep);
     }
 
-    /// Closes what nobody has used since the last sweep.
+    /// Closes the files that have not been used since the last sweep.
     public void sweep() {
         unusedSinceLastSweep().forEach(OpenFiles::closeQuietly);
     }
@@ -110,7 +110,7 @@ public final class OpenFiles {
         try {
             file.close();
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("file", file.path()).setCause(e).log("closing a file failed");
+            LOG.atWarn().addKeyValue("file", file.path()).setCause(e).log("could not close a segment file");
         }
     }
 }

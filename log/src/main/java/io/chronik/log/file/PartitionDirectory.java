@@ -15,8 +15,9 @@ import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The directory of one partition, `<topic uuid>-<partition>`: no user text becomes a path. It is created with the
-/// first write, not before, and made durable with the first sync, not before: nothing is acknowledged until then.
+/// The directory of one partition, named `<topic uuid>-<partition>` so that no user input becomes a path. The first
+/// write creates it, and the first fsync makes it durable (ADR 0007). That is safe because nothing is acknowledged
+/// before that fsync.
 public final class PartitionDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionDirectory.class);
 
@@ -35,13 +36,13 @@ public final class PartitionDirectory {
     private final TopicIdPartition id;
     private volatile boolean created;
     private volatile boolean durable;
-    private volatile boolean left;
+    private volatile boolean released;
 
     public PartitionDirectory(Disk disk, DirectorySync parent, TopicIdPartition id) throws IOException {
         this(disk, parent, parent.directory().resolve(name(id.topicId(), id.partition())), id);
     }
 
-    /// With a name of its own, in `parent`.
+    /// A directory in `parent` with a name that the caller chooses.
     public PartitionDirectory(Disk disk, DirectorySync parent, Path path, TopicIdPartition id) throws IOException {
         this.disk = disk;
         this.parent = parent;
@@ -74,12 +75,12 @@ public final class PartitionDirectory {
         return path.resolve(name);
     }
 
-    /// `00000000000000000042.log` and the like.
+    /// A segment's file, such as `00000000000000000042.log`.
     public Path file(long baseOffset, String suffix) {
         return segment(path, baseOffset, suffix);
     }
 
-    /// The same in any partition's directory.
+    /// A segment's file in the given directory.
     public static Path segment(Path directory, long baseOffset, String suffix) {
         String digits = Long.toString(baseOffset);
         return directory.resolve("0".repeat(OFFSET_DIGITS - digits.length()) + digits + suffix);
@@ -93,7 +94,7 @@ public final class PartitionDirectory {
         return created;
     }
 
-    /// Creates it unless it exists. On the owner's lane.
+    /// Creates the directory if it does not exist. Called on the log's lane.
     public void create() throws IOException {
         if (created) return;
         disk.createDirectories(path);
@@ -111,7 +112,7 @@ public final class PartitionDirectory {
                         CheckpointFile.Sync.LATER);
     }
 
-    /// Makes every name in it durable, and its own. On a syncer thread.
+    /// Makes the directory's entries durable, and its own entry in its parent.
     public void sync() throws IOException {
         try {
             complete();
@@ -120,40 +121,40 @@ public final class PartitionDirectory {
             if (!durable) parent.sync();
             durable = true;
         } catch (IOException e) {
-            throwUnlessLeft(e);
+            throwUnlessReleased(e);
         }
     }
 
-    /// Writes what a crash may have left out. On a syncer thread.
+    /// Rewrites `partition.metadata` if a crash has lost it. Called on a syncer thread.
     public void complete() throws IOException {
         try {
             if (!durable && !disk.exists(file(METADATA))) writeMetadata();
         } catch (IOException e) {
-            throwUnlessLeft(e);
+            throwUnlessReleased(e);
         }
     }
 
-    /// The log is closed, with all of it durable: the directory may be set aside from now on.
-    public void leave() {
-        left = true;
+    /// The log is closed and fully durable, so the directory may be moved or deleted from now on.
+    public void release() {
+        released = true;
     }
 
-    /// Nobody waits for what a round of the syncer that has begun before still wants to do here.
-    public boolean isLeft() {
-        return left || !created;
+    /// Whether the directory is closed or deleted. A group commit that is still running then ignores missing files.
+    public boolean isReleased() {
+        return released || !created;
     }
 
-    private void throwUnlessLeft(IOException failure) throws IOException {
+    private void throwUnlessReleased(IOException failure) throws IOException {
         boolean missing = failure instanceof NoSuchFileException || failure.getCause() instanceof NoSuchFileException;
-        if (!isLeft() || !missing) throw failure;
+        if (!isReleased() || !missing) throw failure;
     }
 
-    /// A sync of the whole file system covered it and every name in it. On a syncer thread.
+    /// A `syncfs` has made the directory and all its entries durable. Called on a syncer thread.
     public void onDurable() {
         durable = true;
     }
 
-    /// Whose directory has this name, when it is one.
+    /// Parses a directory name. Empty if it is not the name of a partition.
     public static Optional<StoredPartition> identify(String name) {
         int dash = name.lastIndexOf('-');
         if (dash < 0) return Optional.empty();
@@ -169,7 +170,7 @@ public final class PartitionDirectory {
         return new CheckpointFile(disk, file(METADATA));
     }
 
-    /// Gets out of the way at once; the files are unlinked by `background`.
+    /// Renames the directory immediately, and deletes its files on `background`.
     public void deleteLater(Executor background) throws IOException {
         if (!created) return;
         created = false;
@@ -180,7 +181,10 @@ public final class PartitionDirectory {
             try {
                 deleteTree(disk, doomed);
             } catch (IOException e) {
-                LOG.atWarn().addKeyValue("directory", doomed).setCause(e).log("partition not deleted");
+                LOG.atWarn()
+                        .addKeyValue("directory", doomed)
+                        .setCause(e)
+                        .log("could not delete a partition's directory");
             }
         });
     }

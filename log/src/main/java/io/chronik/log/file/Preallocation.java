@@ -5,18 +5,18 @@ import io.chronik.log.disk.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// A file that is open for direct writes, and the blocks that it has been given ahead of them. One thread at a time.
+/// A file's descriptor for direct I/O, and the disk blocks that are preallocated for it. Not thread-safe.
 final class Preallocation {
     private final DirectWrites writes;
-    private final DiskSpace room;
+    private final DiskSpace space;
     private final int stepBytes;
     private final int descriptor;
     private long end;
 
-    Preallocation(DirectWrites writes, DiskSpace room, TailLimits limits, Path path, long sizeBytes)
+    Preallocation(DirectWrites writes, DiskSpace space, TailLimits limits, Path path, long sizeBytes)
             throws IOException {
         this.writes = writes;
-        this.room = room;
+        this.space = space;
         this.stepBytes = limits.aheadBytes();
         this.descriptor = writes.open(path);
         this.end = sizeBytes;
@@ -26,16 +26,16 @@ final class Preallocation {
         return descriptor;
     }
 
-    /// Whether the file has whole blocks up to `position`, or gets them now.
+    /// Preallocates whole blocks up to `position` if necessary. Returns false if that is not possible.
     boolean reaches(long position) {
         if (position <= end) return true;
         long newEnd = Math.ceilDiv(position, stepBytes) * stepBytes;
-        // Recovery refuses a larger file.
-        if (newEnd > Integer.MAX_VALUE || !room.isAmple()) return false;
+        // Recovery rejects a segment file of 2 GiB or more.
+        if (newEnd > Integer.MAX_VALUE || !space.isAmple()) return false;
         try {
             writes.reserve(descriptor, end, newEnd);
-        } catch (IOException refused) {
-            // The ordinary write that follows tells what is the matter, if anything is.
+        } catch (IOException failed) {
+            // The caller falls back to a buffered write, which reports the error if it persists.
             return false;
         }
         end = newEnd;

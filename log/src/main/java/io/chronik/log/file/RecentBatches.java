@@ -2,19 +2,21 @@ package io.chronik.log.file;
 
 import org.jspecify.annotations.Nullable;
 
-/// Where the newest batches of the active segment begin, each of them, so that a read at the tail needs no disk. A
-/// chain of small append-only chunks: the owner appends, any thread reads; old chunks fall off the end.
+/// A dense index of the newest batches of the active segment, so that a read at the end of the log finds its
+/// position without disk access. It is a chain of small append-only chunks, from which the oldest is dropped. The
+/// log's lane appends to it and any thread reads it.
 public final class RecentBatches {
     private static final int CHUNK_BATCHES = 64;
     private static final int MAX_CHUNKS = 16;
     private static final int CHUNK_BYTES = CHUNK_BATCHES * Long.BYTES + 48;
 
-    /// (base offset relative to the segment, position), one long each; written before `count` covers it.
+    /// One long per batch: its base offset relative to the segment, and its position. An entry is written before
+    /// `count` includes it.
     private final long[] entries;
 
     private volatile int count;
     private volatile @Nullable RecentBatches previous;
-    /// In the chain from this one back, while it is the newest. Only the owner uses it.
+    /// The length of the chain while this chunk is the newest. Used only by the log's lane.
     private int chunks;
 
     private RecentBatches(int capacity, @Nullable RecentBatches previous) {
@@ -23,7 +25,7 @@ public final class RecentBatches {
         this.chunks = previous == null ? 1 : Math.min(MAX_CHUNKS, previous.chunks + 1);
     }
 
-    /// Adds a batch behind `newest`; returns the chunk that is the newest now.
+    /// Adds a batch after `newest`, and returns the chunk that is now the newest.
     static RecentBatches append(@Nullable RecentBatches newest, int relativeOffset, int position) {
         RecentBatches target = newest == null ? new RecentBatches(CHUNK_BATCHES / 8, null) : newest;
         if (target.count == target.entries.length) target = new RecentBatches(CHUNK_BATCHES, cut(target));
@@ -37,7 +39,7 @@ public final class RecentBatches {
         return newest == null ? 0 : newest.chunks * CHUNK_BYTES;
     }
 
-    /// Keeps two chunks: enough for readers at the very end.
+    /// Drops all but two chunks, which is enough for consumers that are caught up.
     public static void shorten(@Nullable RecentBatches newest) {
         RecentBatches second = newest == null ? null : newest.previous;
         if (newest == null || second == null || newest.chunks == 2) return;
@@ -56,8 +58,8 @@ public final class RecentBatches {
         return newest;
     }
 
-    /// (base offset relative to the segment, position) of the batch that contains the offset, in the upper and
-    /// lower half; -1 when that batch is older than what is kept.
+    /// Finds the batch that contains the offset. Returns its relative base offset in the upper 32 bits and its
+    /// position in the lower, or -1 if the batch is too old.
     public static long find(@Nullable RecentBatches newest, long relativeOffset) {
         long key = relativeOffset << 32 | Integer.MAX_VALUE;
         for (RecentBatches chunk = newest; chunk != null; chunk = chunk.previous) {
@@ -74,7 +76,7 @@ public final class RecentBatches {
         return -1;
     }
 
-    /// The greatest batch position not above `position`, -1 when that batch is older than what is kept.
+    /// The greatest batch position that is not above `position`, or -1 if that batch is too old.
     public static int floorPosition(@Nullable RecentBatches newest, int position) {
         for (RecentBatches chunk = newest; chunk != null; chunk = chunk.previous) {
             int low = 0;

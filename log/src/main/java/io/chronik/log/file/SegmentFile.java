@@ -10,17 +10,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// A file that is open only while somebody uses it or [OpenFiles] has room for it. Every [#acquire()] is paired
-/// with one [#release()]; in between the file stays readable, also when it is deleted meanwhile. Any thread.
+/// A reference-counted segment file that is opened on demand and closed by [OpenFiles] when idle. Every
+/// [#acquire()] must be paired with one [#release()]. In between, the file stays readable even if it is deleted.
+/// Thread-safe.
 ///
-/// What makes reads at the tail cheap is kept only while it is open: both cost something, and an idle log has neither.
+/// [RecentBatches], which makes reads at the end of the log cheap, is dropped when the file is closed, so an idle
+/// log uses neither a descriptor nor that memory.
 public final class SegmentFile {
     private static final int CLOSED = -1;
 
     private final OpenFiles openFiles;
     private final Path path;
 
-    /// CLOSED, or how many use the open file now. Only [OpenFiles] leaves and enters CLOSED, under its lock.
+    /// The number of users, or CLOSED. Only [OpenFiles] changes it to or from CLOSED, under its lock.
     private final AtomicInteger users = new AtomicInteger(CLOSED);
 
     private final Object syncing = new Object();
@@ -28,13 +30,13 @@ public final class SegmentFile {
     private volatile boolean recentlyUsed;
     private volatile boolean retired;
 
-    /// Another file may have this name now: never opened again.
+    /// The path may now belong to another file, so it is never opened again.
     private volatile boolean replaced;
     private @Nullable DiskFile file;
 
-    /// Stands for `file` as long as it is there, and keeps it open.
+    /// While there is a tail, it is handed out instead of `file`, and keeps that open.
     private volatile @Nullable DirectTail tail;
-    /// Where its newest batches begin.
+    /// The positions of the newest batches.
     private volatile @Nullable RecentBatches recent;
 
     private volatile @Nullable UnsyncedBytes unsynced;
@@ -78,14 +80,14 @@ public final class SegmentFile {
         if (left == 0 && retired) openFiles.close(this);
     }
 
-    /// Makes what was written durable. One at a time: that a write-back failed is told once, and who hears of it tells
-    /// `failure` before another may take its own sync for good.
+    /// Fsyncs the file. Calls are serialized, because the kernel reports a failed write-back only once: the thread
+    /// that sees the error must set `failure` before another thread trusts its own successful fsync.
     public void sync(AtomicReference<Throwable> failure) throws IOException {
         DiskFile open = acquire();
         try {
             synchronized (syncing) {
                 Throwable earlier = failure.get();
-                if (earlier != null) throw new IOException("an earlier sync of this directory failed", earlier);
+                if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
                 sync(open, failure);
             }
         } finally {
@@ -102,7 +104,7 @@ public final class SegmentFile {
         }
     }
 
-    /// Before a sync of the whole file system that is to cover what is below `position`.
+    /// Call before a `syncfs` that must cover the bytes below `position`.
     public void writeOutTo(long position) throws IOException {
         DirectTail held = tail;
         if (held != null) held.writeOutTo(position);
@@ -120,7 +122,8 @@ public final class SegmentFile {
         void end(DirectTail tail) throws FsyncFailure;
     }
 
-    /// For the log's owner. Who has acquired the file before knows of no byte that the tail is going to hold.
+    /// Called on the log's lane. Earlier users keep the buffered file, which is safe because they know of no bytes
+    /// that only the tail has.
     void beginTail(TailMaker maker) throws IOException {
         DiskFile cached = acquire();
         try {
@@ -131,7 +134,7 @@ public final class SegmentFile {
         }
     }
 
-    /// There is none when this returns, whoever has ended it.
+    /// When this returns the file has no tail, even if another thread was already ending it.
     void endTail(TailEnder ender) throws FsyncFailure {
         synchronized (endingTail) {
             DirectTail held = tail;
@@ -142,24 +145,24 @@ public final class SegmentFile {
         release();
     }
 
-    /// Whether its newest bytes go to the disk past the page cache.
+    /// Whether appends currently use direct I/O.
     public boolean isWrittenDirectly() {
         DirectTail held = tail;
         return held != null && held.holds();
     }
 
-    /// `bytes` were written at `position`. For the log's owner.
+    /// `bytes` were written at `position`. Called on the log's lane.
     public void onWritten(ByteBuffer bytes, int position) {
         unsynced = tail == null ? UnsyncedBytes.append(unsynced, bytes, position) : null;
     }
 
-    /// For the log's owner.
+    /// The file is durable below `position`. Called on the log's lane.
     public void onDurable(int position) {
         UnsyncedBytes before = unsynced;
         if (before != null) unsynced = before.behind(position);
     }
 
-    /// Puts [from, to), which is not durable yet, into `target`.
+    /// Copies [from, to), which is not durable yet, into `target`.
     public void readUnsynced(int from, int to, ByteBuffer target) throws IOException {
         UnsyncedBytes kept = unsynced;
         if (kept != null && kept.copy(from, to, target)) return;
@@ -173,7 +176,7 @@ public final class SegmentFile {
         }
     }
 
-    /// A batch was written at `position`. For the log's owner, who has acquired the file: it is not closed meanwhile.
+    /// Records a batch at `position`. Called on the log's lane, while the file is kept open.
     public void addRecent(int relativeOffset, int position) {
         recent = RecentBatches.append(recent, relativeOffset, position);
     }
@@ -182,24 +185,24 @@ public final class SegmentFile {
         return recent;
     }
 
-    /// No more batches are written, or the newest were cut off. For the log's owner.
+    /// Call on the log's lane after the segment is rolled or truncated.
     public void forgetRecent() {
         recent = null;
         unsynced = null;
     }
 
-    /// Closes the file as soon as nobody uses it. It may be opened again unless it has been deleted.
+    /// Closes the file as soon as it is unused. It can be opened again unless it has been deleted.
     public void retire() {
         retired = true;
         openFiles.close(this);
     }
 
-    /// The name is going to be another file's, or nobody's. Who uses the file keeps it; it is not opened again.
+    /// The file is about to be replaced or deleted. Current users keep it, but it is never opened again.
     public void onReplaced() {
         openFiles.replace(this);
     }
 
-    // What follows is called by OpenFiles, under its lock.
+    // The remaining methods are called by OpenFiles, under its lock.
 
     boolean isReplaced() {
         return replaced;
@@ -219,14 +222,14 @@ public final class SegmentFile {
         users.set(0);
     }
 
-    /// Whether it was used since the last call.
+    /// Whether the file has been used since the last call.
     boolean takeRecentlyUsed() {
         boolean used = recentlyUsed;
         recentlyUsed = false;
         return used;
     }
 
-    /// The file to close now, when nobody uses it.
+    /// Marks the file as closed and returns it for the caller to close. Returns null if it is in use.
     @Nullable
     DiskFile closeIfUnused() {
         if (!users.compareAndSet(0, CLOSED)) return null;

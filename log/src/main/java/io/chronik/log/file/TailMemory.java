@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the tails of a directory hold their bytes in. The chunk that came back last goes out first: it is still in the
-/// processor's cache, and those that are never needed are never touched. Any thread.
+/// The pool of memory chunks for the direct tails of a data directory. It is a stack: the most recently freed chunk
+/// is still in the CPU cache, and chunks that are never needed are never touched. Thread-safe.
 final class TailMemory {
     private final TailLimits limits;
     private final ByteBuffer all;
@@ -23,12 +23,12 @@ final class TailMemory {
         }
     }
 
-    /// One for each tail that there may be, for whoever writes tails out.
+    /// A block for copying a tail's partial last block during a write-out. There is one for each possible tail.
     ByteBuffer spareBlock(int index) {
         return all.slice(index * limits.blockBytes(), limits.blockBytes());
     }
 
-    /// Bytes of a file from `position` on, which begins a block.
+    /// An empty window that starts at the block-aligned file position `position`.
     Window windowAt(long position) {
         return new Window(position);
     }
@@ -44,7 +44,7 @@ final class TailMemory {
         chunks.clear();
     }
 
-    /// Room for a run of a file's bytes, by their positions there. One thread at a time.
+    /// Memory for a contiguous range of a file, addressed by file position. Not thread-safe.
     final class Window {
         private final List<ByteBuffer> chunks = new ArrayList<>();
         private long begin;
@@ -57,13 +57,13 @@ final class TailMemory {
             return begin;
         }
 
-        /// False when there is not enough memory left.
+        /// Returns false if there is not enough free memory.
         boolean growTo(long end) {
             long missing = Math.ceilDiv(end - begin, limits.chunkBytes()) - chunks.size();
             return missing <= 0 || take(missing, chunks);
         }
 
-        /// The memory of [from, to) itself.
+        /// Views, not copies, of the memory for [from, to).
         List<ByteBuffer> pieces(long from, long to) {
             List<ByteBuffer> pieces = new ArrayList<>();
             for (long at = from; at < to; ) {

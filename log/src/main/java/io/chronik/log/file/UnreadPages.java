@@ -2,22 +2,22 @@ package io.chronik.log.file;
 
 import java.util.Optional;
 
-/// Decides which part of a growing log need not stay in the page cache: what is on disk, and was appended without
-/// anybody reading from the log meanwhile, but for the newest part. While there are readers the kernel decides alone.
-/// Giving a page back at once lets the next append have it while it is still warm; see ADR 0016.
+/// Decides which part of the active segment to drop from the page cache: data that is durable and was appended
+/// while nobody read the log, except for the newest part. While the log has readers, the kernel decides alone.
+/// Freeing a page early lets the next append reuse it while it is still warm (ADR 0016).
 ///
-/// Owned by the log's owner; any thread may report a read.
+/// Owned by the log's lane. Any thread may report a read.
 public final class UnreadPages {
-    /// So much of what nobody has read stays.
+    /// How much of the newest unread data stays cached.
     static final int KEPT_BYTES = 16 << 20;
 
-    /// Decided in steps of this size.
+    /// Pages are dropped in steps of this size.
     static final int STEP_BYTES = 1 << 20;
 
     private volatile boolean read;
     private long segmentBase = -1;
 
-    /// Below it in the segment everything is decided.
+    /// The segment's bytes below this position have been either dropped or left to the kernel.
     private int decidedTo;
 
     /// Bytes [from, to) of the segment's file.
@@ -27,12 +27,12 @@ public final class UnreadPages {
         if (!read) read = true;
     }
 
-    /// Since the last [#onDurable].
+    /// Whether the log has been read since the last [#onDurable].
     public boolean isRead() {
         return read;
     }
 
-    /// The segment that begins at `baseOffset` is durable up to `position`: what may be dropped now.
+    /// The segment that starts at `baseOffset` is durable up to `position`. Returns the range to drop now, if any.
     public Optional<Part> onDurable(long baseOffset, int position) {
         int end = (position - KEPT_BYTES) / STEP_BYTES * STEP_BYTES;
         if (baseOffset != segmentBase || position < decidedTo) {

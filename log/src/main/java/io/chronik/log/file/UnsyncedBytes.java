@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A copy of what was last written to a segment's file, while that is little and not durable: the [CommitJournal] need
-/// not read it back, which is a call for each log of a round. Immutable; null stands for none.
+/// A copy of the last few bytes of a segment file that are not durable yet. It saves the commit journal one read
+/// system call per log in each group commit. Immutable; null means that there is no copy.
 public final class UnsyncedBytes {
     public static final int MAX_BYTES = 4096;
 
-    /// Where they are in the file.
+    /// The file position of the first byte.
     private final int position;
 
     private final byte[] bytes;
@@ -19,7 +19,7 @@ public final class UnsyncedBytes {
         this.bytes = bytes;
     }
 
-    /// After `written` went to `position` of the file. What was `before` stays only where it ends just there.
+    /// The copy after `written` was written at `position`. `before` is included only if it ends exactly there.
     static @Nullable UnsyncedBytes append(@Nullable UnsyncedBytes before, ByteBuffer written, int position) {
         byte[] kept = before != null && before.end() == position ? before.bytes : new byte[0];
         if (written.remaining() > MAX_BYTES - kept.length) return null;
@@ -32,7 +32,7 @@ public final class UnsyncedBytes {
         return position + bytes.length;
     }
 
-    /// What is left when the file is durable below `durableTo`.
+    /// The part that is left once the file is durable below `durableTo`.
     @Nullable
     UnsyncedBytes behind(int durableTo) {
         if (durableTo <= position) return this;
@@ -40,7 +40,8 @@ public final class UnsyncedBytes {
         return new UnsyncedBytes(durableTo, Arrays.copyOfRange(bytes, durableTo - position, bytes.length));
     }
 
-    /// Puts [from, to) of the file into `target`; or nothing, when not all of it is here.
+    /// Copies [from, to) of the file into `target`. Returns false, and copies nothing, unless the whole range is
+    /// here.
     boolean copy(int from, int to, ByteBuffer target) {
         if (from < position || to > end()) return false;
         target.put(bytes, from - position, to - from);

@@ -13,40 +13,41 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A client's append has two halves. The first reads what the client sent, and all that it took to read it: it
-/// changes nothing of the log, so that whatever it throws is the answer to this one append. The second places a
-/// batch that was found to be good, and looks at no byte that a client chose but the header's; what it throws is
-/// the log's own failure.
+/// The first of the two phases of a client's append (ADR 0040). This phase parses and validates the client's bytes
+/// and does not change the log, so anything that it throws fails only this one append. The second phase, in the
+/// log, writes a validated batch and reads only its header, so anything thrown there is a failure of the log.
 public final class ClientAppend {
     private static final Logger LOG = LoggerFactory.getLogger(ClientAppend.class);
 
     private ClientAppend() {}
 
-    /// `allKnown`: `producers` are all that can have more than a first batch to append.
+    /// `allKnown` means that `producers` has every producer that has ever appended, so an unknown one must start at
+    /// sequence 0.
     public static AppendDecision decide(
             ByteBuffer records, LogSettings settings, ProducerStates producers, boolean allKnown, long nowMs) {
         return decide(() -> switch (BatchValidator.validate(records, settings, nowMs)) {
-            case BatchValidator.Verdict.Invalid(Rejected answer) -> new AppendDecision.Skip(answer);
+            case BatchValidator.Verdict.Invalid(Rejected result) -> new AppendDecision.Skip(result);
             case BatchValidator.Verdict.Accepted(ByteBuffer batch, long logAppendTimeMs) -> {
                 int at = batch.position();
-                Optional<AppendResult> answer = BatchHeader.hasProducerId(batch, at)
+                Optional<AppendResult> result = BatchHeader.hasProducerId(batch, at)
                         ? producers.check(batch, at, settings.message().stampsAppendTime(), allKnown)
                         : Optional.empty();
-                yield answer.<AppendDecision>map(AppendDecision.Skip::new)
+                yield result.<AppendDecision>map(AppendDecision.Skip::new)
                         .orElseGet(() -> new AppendDecision.Write(batch, logAppendTimeMs));
             }
         });
     }
 
-    /// Runs the first half, of the end of a transaction too. Errors too: a codec that does not work, or a batch that
-    /// needs more memory than there is, says nothing about the log.
-    public static AppendDecision decide(Supplier<AppendDecision> firstHalf) {
+    /// Runs the first phase of a batch or a transaction marker. Also catches `Error`: a broken codec, or a batch
+    /// that needs too much memory, does not mean that the log is broken.
+    public static AppendDecision decide(Supplier<AppendDecision> firstPhase) {
         try {
-            return firstHalf.get();
+            return firstPhase.get();
         } catch (Throwable unforeseen) {
-            LOG.atError().setCause(unforeseen).log("a batch was refused because looking at it failed");
+            LOG.atError().setCause(unforeseen).log("rejected a batch because validating it threw an exception");
             return new AppendDecision.Skip(new Rejected(
-                    Errors.UNKNOWN_SERVER_ERROR, "the batch was not appended, looking at it failed: " + unforeseen));
+                    Errors.UNKNOWN_SERVER_ERROR,
+                    "the batch was not appended because validating it failed: " + unforeseen));
         }
     }
 }

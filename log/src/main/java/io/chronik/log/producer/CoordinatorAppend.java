@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Batches that a coordinator of this node has built: whole ones of v2, several at once.
+/// Checks the batches that a coordinator on this node appends. Unlike a client, it may append several v2 batches at
+/// once, and its records are not validated individually.
 public final class CoordinatorAppend {
     private CoordinatorAppend() {}
 

@@ -1,11 +1,11 @@
 package io.chronik.log.producer;
 
-/// Where readers of committed records have to stop (exclusive), and the time since when a transaction keeps them there;
-/// -1 when none does.
+/// The last stable offset (LSO), below which `read_committed` consumers may read. `blockedSinceMs` is the start
+/// time of the transaction that holds it back, or -1 if none does.
 public record LastStableOffset(long offset, long blockedSinceMs) {
     static final long NOT_BLOCKED = -1;
 
-    /// By a transaction, rather than by the high watermark.
+    /// Whether a transaction holds the offset below the high watermark.
     public boolean isBlocked() {
         return blockedSinceMs != NOT_BLOCKED;
     }

@@ -5,21 +5,22 @@ import java.util.List;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// What the log remembers of one producer id: its epoch, its last ten batches, the oldest first, and its
-/// transaction. Immutable. `updatedMs` is when it last appended, by the log's clock: what its expiry counts from.
+/// The state of one producer id in a log: its epoch, its last ten batches (oldest first), and its transaction.
+/// Immutable. `updatedMs` is the time of its last append by the log's clock, from which expiration is measured.
 public record ProducerEntry(
         long producerId, short epoch, long updatedMs, List<Batch> batches, Transactions transactions) {
-    /// Producers have up to five on their way to one node, and when another one leads, new ones on their way there
-    /// before they hear what became of the others.
+    /// A producer has up to five batches in flight to one node. After a leader change it can send five more to the
+    /// new leader before it learns the outcome of the first five.
     private static final int BATCHES_KEPT = 10;
 
-    /// A batch that was appended: its sequences and offsets (both inclusive) and its timestamp.
+    /// An appended batch. Its sequence and offset ranges are inclusive.
     public record Batch(int firstSequence, int lastSequence, long baseOffset, long lastOffset, long timestampMs) {}
 
-    /// A transaction without a marker: where it began, and when, by the log's clock.
+    /// An open transaction: its first offset, and its start time by the log's clock.
     record Open(long firstOffset, long sinceMs) {}
 
-    /// `coordinatorEpoch` is that of the last marker, and `endedAt` its offset; both -1 without one.
+    /// `coordinatorEpoch` and `endedAt` are the coordinator epoch and offset of the last marker, or -1 if there is
+    /// none.
     public record Transactions(
             int coordinatorEpoch, long endedAt, @Nullable Open open) {
         public static final Transactions NONE = new Transactions(-1, -1, null);
@@ -33,12 +34,12 @@ public record ProducerEntry(
         batches = List.copyOf(batches);
     }
 
-    /// One that never had a transaction.
+    /// A producer that has never had a transaction.
     public ProducerEntry(long producerId, short epoch, long updatedMs, List<Batch> batches) {
         this(producerId, epoch, updatedMs, batches, Transactions.NONE);
     }
 
-    /// One that has appended nothing yet.
+    /// A producer that has not appended yet.
     static ProducerEntry of(long producerId, short epoch) {
         return new ProducerEntry(producerId, epoch, 0, List.of());
     }
@@ -48,12 +49,12 @@ public record ProducerEntry(
         return transactions.open;
     }
 
-    /// This entry after the end of a transaction of which compaction has left the epoch alone.
+    /// This entry after a marker that compaction has emptied, so that only its producer epoch is known.
     ProducerEntry in(short newEpoch, long nowMs) {
         return new ProducerEntry(producerId, newEpoch, nowMs, newEpoch == epoch ? batches : List.of(), transactions);
     }
 
-    /// The same without its open transaction.
+    /// This entry without its open transaction.
     ProducerEntry closed() {
         Transactions ended = new Transactions(transactions.coordinatorEpoch, transactions.endedAt, null);
         return new ProducerEntry(producerId, epoch, updatedMs, batches, ended);
@@ -67,7 +68,7 @@ public record ProducerEntry(
         return transactions.open != null && epoch == ofEpoch;
     }
 
-    /// This entry after `batch`. A newer epoch forgets the batches of the older one.
+    /// This entry after `batch`. A new epoch drops the batches of the old one.
     ProducerEntry with(short batchEpoch, Batch batch, boolean transactional, long nowMs) {
         int kept = batchEpoch == epoch ? Math.min(batches.size(), BATCHES_KEPT - 1) : 0;
         Batch[] next = new Batch[kept + 1];
@@ -82,7 +83,7 @@ public record ProducerEntry(
                 begins ? transactions.begun(new Open(batch.baseOffset, nowMs)) : transactions);
     }
 
-    /// This entry after the end of its transaction. The epoch may have gone up with it: then sequences begin anew.
+    /// This entry after a transaction marker. If the marker bumps the epoch, sequence numbers restart.
     ProducerEntry ended(EndMarker marker, long offset, long nowMs) {
         return new ProducerEntry(
                 producerId,

@@ -5,10 +5,10 @@ import io.chronik.log.batch.AppendResult;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Counts the producers of one log against the node's limit for all logs. The first one is free: it is part of what a
-/// replica is estimated to cost. Owned by the log's lane.
+/// Counts the producers of one log against the node's limit for all logs. The first one is free: it is part of what
+/// a replica is estimated to cost. Owned by the log's lane.
 final class ProducerMemory {
-    /// An entry with all its batches, rounded up from what `integration-tests/limits.sh` measures.
+    /// The size of an entry with all its batches, rounded up from what `integration-tests/limits.sh` measures.
     static final long ENTRY_BYTES = 650;
 
     /// A log with fewer producers may use the reserve, so that a flood on one topic leaves the others usable.
@@ -17,14 +17,14 @@ final class ProducerMemory {
     private final MemoryPool pool;
     private long countedBytes;
 
-    /// `producers` are those that the log has recovered.
+    /// `producers` is the number of producers that the log has recovered.
     ProducerMemory(MemoryPool pool, int producers) {
         this.pool = pool;
         this.countedBytes = bytesOf(producers);
         if (countedBytes > 0) pool.addLoaded(countedBytes);
     }
 
-    /// The answer to a producer that the log does not know yet, when there is no room for it beside `producers`.
+    /// The rejection for a new producer, if there is no room for it besides the existing `producers`.
     Optional<AppendResult> rejection(int producers) {
         boolean fits = producers == 0
                 || (producers < FEW_PRODUCERS ? pool.fitsInReserve(ENTRY_BYTES, 1) : pool.fits(ENTRY_BYTES));
@@ -34,7 +34,7 @@ final class ProducerMemory {
         return Optional.of(new AppendResult.Rejected(Errors.POLICY_VIOLATION, String.valueOf(message)));
     }
 
-    /// The log has `producers` now.
+    /// The log now has `producers` producers.
     void onChanged(int producers) {
         long bytes = bytesOf(producers);
         pool.add(bytes - countedBytes);

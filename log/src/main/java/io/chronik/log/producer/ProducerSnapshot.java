@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The producer states as they were at `offset`, in a file that recovery starts from.
+/// The producer state of a log at `offset`, stored in a file from which recovery starts.
 ///
 ///     crc int32 | version int16 | offset int64 | count int32
 ///     | (producerId int64 | epoch int16 | updatedMs int64 | batchCount int8
 ///       | (firstSequence int32 | lastSequence int32 | baseOffset int64 | lastOffset int64 | timestamp int64)*
 ///       | coordinatorEpoch int32 | endedAt int64 | openFromOffset int64 | openSinceMs int64)*
 ///
-/// The last line is missing in version 1, of a time without transactions; -1 stands for none.
+/// Version 1 predates transactions and lacks the last line. -1 means none.
 public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
     public static final String FILE = "producers.snapshot";
     private static final short VERSION = 2;
@@ -58,7 +58,7 @@ public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
         bytes.putLong(open == null ? -1 : open.firstOffset()).putLong(open == null ? -1 : open.sinceMs());
     }
 
-    /// Empty when it is missing or not as it was written.
+    /// Empty if the file is missing or corrupt.
     public static Optional<ProducerSnapshot> read(Disk disk, PartitionDirectory directory) throws IOException {
         Optional<ByteBuffer> read = CheckpointFile.readAll(disk, directory.file(FILE));
         if (read.isEmpty() || read.get().limit() < HEAD_BYTES) return Optional.empty();

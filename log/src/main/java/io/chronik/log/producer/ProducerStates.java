@@ -23,21 +23,27 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// The idempotent producers of one partition (KIP-98). Changed by the partition's owner only; entries are
-/// immutable, so that [#active()] may be asked on any thread. Bounded: when there are too many, those idle for
-/// longest are forgotten, but none with an open transaction.
+/// The state of the idempotent and transactional producers of one partition (KIP-98). It detects duplicates and
+/// sequence gaps, and tracks open transactions for the last stable offset.
+///
+/// The state is derived from the log: leaders, followers and recovery all update it through [#onAppended], and a
+/// truncation rebuilds it from an earlier snapshot. Only the log's lane changes it. Entries are immutable, so
+/// [#active()] and [#isInTransaction] may be called on any thread.
+///
+/// The number of producers is bounded. Above the limit, the least recently active ones are forgotten, but never one
+/// with an open transaction.
 public final class ProducerStates {
     private final int limit;
     private final Map<Long, ProducerEntry> entries = new ConcurrentHashMap<>(1);
     private final RecentProducerSnapshots earlier = new RecentProducerSnapshots();
-    private final UnstableTransactions undecided = new UnstableTransactions();
-    private final VerifiedTransactions admissions = new VerifiedTransactions();
-    private final RejectedBatches turnedAway = new RejectedBatches();
+    private final UnstableTransactions unstable = new UnstableTransactions();
+    private final VerifiedTransactions verified = new VerifiedTransactions();
+    private final RejectedBatches rejectedBatches = new RejectedBatches();
     private boolean admitsFormer;
-    /// Null while nothing counts them.
+    /// Null unless [#countIn] was called.
     private @Nullable ProducerMemory memory;
 
-    /// With more than these the idlest are forgotten: `limit`, unless too many have open transactions.
+    /// The eviction threshold. It is `limit`, unless too many producers have open transactions.
     private int most;
 
     public ProducerStates(int limit) {
@@ -45,12 +51,14 @@ public final class ProducerStates {
         this.most = limit;
     }
 
-    /// What to answer instead of appending the client's batch at `at`: empty when it is the producer's next one.
+    /// Checks the client's batch at `at`. Returns a duplicate or a rejection, or empty if the batch should be
+    /// appended.
     ///
-    /// Of an unknown producer it is any batch: its records may have been removed, or it has expired. Unless it has
-    /// overtaken others, which were refused a moment before, when another node led or too few replicas were in
-    /// sync: once it is taken they never are. So it is when this log has turned them away, and when the state is
-    /// `complete` and the batch does not begin with sequence 0.
+    /// An unknown producer may normally start at any sequence number, because its records may have been deleted or
+    /// its state expired. The exception is a batch that has overtaken earlier ones which were rejected with a
+    /// retriable error, such as NOT_LEADER_OR_FOLLOWER or NOT_ENOUGH_REPLICAS: accepting it would make their
+    /// retries fail forever. That is the case if this log rejected them itself, or if the state is `complete` and
+    /// the batch does not start at sequence 0.
     Optional<AppendResult> check(ByteBuffer buffer, int at, boolean logAppendTime, boolean complete) {
         ProducerEntry entry = entries.get(BatchHeader.producerId(buffer, at));
         short epoch = BatchHeader.producerEpoch(buffer, at);
@@ -64,8 +72,8 @@ public final class ProducerStates {
         if (other.isEmpty()) other = checkTransaction(buffer, at).map(AppendResult.class::cast);
         if (other.isPresent()) return other;
         if (entry == null || (sameEpoch && entry.batches().isEmpty())) {
-            boolean overtakes = turnedAway.belongBefore(buffer, at)
-                    || (firstSequence > 0 && (complete || admissions.startSequences(buffer, at)));
+            boolean overtakes = rejectedBatches.mustPrecede(buffer, at)
+                    || (firstSequence > 0 && (complete || verified.startSequences(buffer, at)));
             if (overtakes) return Optional.of(new Rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, unknown(buffer, at)));
             return entry == null ? checkMemory(buffer, at) : Optional.empty();
         }
@@ -77,7 +85,7 @@ public final class ProducerStates {
 
     private Optional<AppendResult> checkMemory(ByteBuffer buffer, int at) {
         Optional<AppendResult> rejection = memory == null ? Optional.empty() : memory.rejection(entries.size());
-        if (rejection.isPresent()) admissions.remove(BatchHeader.producerId(buffer, at));
+        if (rejection.isPresent()) verified.remove(BatchHeader.producerId(buffer, at));
         return rejection;
     }
 
@@ -97,7 +105,7 @@ public final class ProducerStates {
     }
 
     private static String unknown(ByteBuffer buffer, int at) {
-        return "producer " + BatchHeader.producerId(buffer, at) + " begins with sequence "
+        return "producer " + BatchHeader.producerId(buffer, at) + " is unknown and starts at sequence "
                 + BatchHeader.baseSequence(buffer, at);
     }
 
@@ -116,22 +124,23 @@ public final class ProducerStates {
 
     // ---- Transactions ----
 
-    /// See [PartitionLog#admitTransaction].
+    /// Records a verified transaction; see `PartitionLog.admitTransaction`.
     public boolean admit(long producerId, short epoch, boolean ownEpoch, long askedAt) {
         ProducerEntry entry = entries.get(producerId);
         if (entry != null && entry.transactions().endedAt() >= askedAt) return false;
-        admissions.add(producerId, epoch, ownEpoch);
+        verified.add(producerId, epoch, ownEpoch);
         return true;
     }
 
-    /// See [PartitionLog#onTurnedAway].
+    /// Remembers that the batch at `at` will be retried; see [RejectedBatches].
     public void onRetriableRejection(ByteBuffer buffer, int at) {
-        if (BatchHeader.hasProducerId(buffer, at) && !BatchHeader.isControl(buffer, at)) turnedAway.add(buffer, at);
+        if (BatchHeader.hasProducerId(buffer, at) && !BatchHeader.isControl(buffer, at))
+            rejectedBatches.add(buffer, at);
     }
 
-    /// Another leader may have ended what was admitted.
+    /// Drops all verifications, because those transactions may have ended under another leader.
     public void forgetAdmitted() {
-        admissions.clear();
+        verified.clear();
     }
 
     /// Any thread.
@@ -140,25 +149,25 @@ public final class ProducerStates {
         return entry != null && entry.isInTransaction(epoch);
     }
 
-    /// What to answer to a data batch that is not part of the transaction that it says, or not of the one that is
-    /// open.
+    /// Rejects a data batch whose transaction is neither open nor verified, or that is written outside its
+    /// producer's open transaction.
     Optional<Rejected> checkTransaction(ByteBuffer buffer, int at) {
         return BatchHeader.hasProducerId(buffer, at)
-                ? admissions.check(entries.get(BatchHeader.producerId(buffer, at)), buffer, at)
+                ? verified.check(entries.get(BatchHeader.producerId(buffer, at)), buffer, at)
                 : Optional.empty();
     }
 
-    /// Whether to write `marker` at `offset`, and with what in it. No limit of the topic keeps it out: without it,
-    /// readers would wait for ever.
+    /// Decides whether to write `marker` at `offset`, and builds its batch. The topic's size limits do not apply,
+    /// because `read_committed` consumers would wait forever without the marker.
     public AppendDecision decide(EndMarker marker, int transactionVersion, long offset, long nowMs) {
-        Optional<Rejected> refused = check(marker, transactionVersion);
-        return refused.isPresent()
-                ? new AppendDecision.Skip(refused.get())
+        Optional<Rejected> rejection = check(marker, transactionVersion);
+        return rejection.isPresent()
+                ? new AppendDecision.Skip(rejection.get())
                 : new AppendDecision.Write(marker.batch(began(marker, offset), nowMs), RecordBatch.NO_TIMESTAMP);
     }
 
-    /// Why `marker` ends nothing here, if so: it is of an earlier epoch or coordinator. From `transactionVersion` 2
-    /// on each end has an epoch of its own, and one that comes late can't end the next transaction.
+    /// Rejects a marker from an older producer epoch or coordinator epoch. From `transactionVersion` 2 on, every
+    /// marker bumps the producer epoch, so a late marker cannot end the next transaction.
     private Optional<Rejected> check(EndMarker marker, int transactionVersion) {
         ProducerEntry entry = entries.get(marker.producerId());
         if (entry == null) return Optional.empty();
@@ -180,27 +189,27 @@ public final class ProducerStates {
                         "coordinator epoch " + marker.coordinatorEpoch() + " is before " + known));
     }
 
-    /// What `marker` has to say when it is written at `offset`; null when there is nothing to abort.
+    /// The header for an abort marker at `offset`, or null if the marker aborts nothing.
     private EndMarker.@Nullable Began began(EndMarker marker, long offset) {
         ProducerEntry entry = entries.get(marker.producerId());
         if (!marker.aborts() || entry == null || entry.open() == null) return null;
-        return new EndMarker.Began(entry.open().firstOffset(), undecided.firstOffsetBeside(entry.open(), offset + 1));
+        return new EndMarker.Began(entry.open().firstOffset(), unstable.firstOffsetBeside(entry.open(), offset + 1));
     }
 
     public LastStableOffset lastStableOffset(long startOffset, long highWatermark) {
-        return undecided.lastStableOffset(startOffset, highWatermark);
+        return unstable.lastStableOffset(startOffset, highWatermark);
     }
 
-    // ---- What the log has ----
+    // ---- Tracking the log ----
 
-    /// Remembers the batch at `at`, which is in the log now.
+    /// Applies the batch at `at`, which is now in the log.
     public void onAppended(ByteBuffer buffer, int at, long nowMs) {
         if (!BatchHeader.hasProducerId(buffer, at)) return;
         long producerId = BatchHeader.producerId(buffer, at);
         short epoch = BatchHeader.producerEpoch(buffer, at);
         ProducerEntry known = entries.getOrDefault(producerId, ProducerEntry.of(producerId, epoch));
-        admissions.remove(producerId);
-        turnedAway.remove(producerId);
+        verified.remove(producerId);
+        rejectedBatches.remove(producerId);
         if (BatchHeader.isControl(buffer, at)) {
             EndMarker.Written marker = EndMarker.read(buffer, at);
             if (marker != null) onEnded(known, marker, nowMs);
@@ -219,15 +228,16 @@ public final class ProducerStates {
     }
 
     private void onEnded(ProducerEntry known, EndMarker.Written marker, long nowMs) {
-        if (known.open() != null) undecided.end(known.open(), marker.offset());
+        if (known.open() != null) unstable.end(known.open(), marker.offset());
         keep(known.ended(marker.marker(), marker.offset(), nowMs));
     }
 
-    /// All that was known once, before the log is read on from there. A transaction that was open then is over when
-    /// the log does not have its beginning any more: retention or compaction took its marker, too.
+    /// Loads a snapshot, after which the caller replays the log from the snapshot's offset. A transaction that was
+    /// open in the snapshot is closed if the log no longer has its first batch, because retention or compaction has
+    /// then removed its marker too.
     ///
-    /// Where retention has taken what followed `known`, producers may have gone on there: their sequences are
-    /// forgotten, or their next batches would be refused.
+    /// If retention has deleted records after the snapshot, producers may have continued in them. Their sequence
+    /// numbers are then forgotten, or their next batches would be rejected.
     public void restore(ProducerSnapshot known, HeaderReplay log, long endOffset) throws IOException {
         boolean gap = known.offset() < log.firstOffset().orElse(endOffset);
         for (ProducerEntry entry : known.entries()) {
@@ -237,9 +247,9 @@ public final class ProducerStates {
         }
     }
 
-    /// Of a producer that had no open transaction until now.
+    /// Stores the entry of a producer that had no open transaction before.
     private void put(ProducerEntry entry) {
-        if (entry.open() != null) undecided.begin(entry.open());
+        if (entry.open() != null) unstable.begin(entry.open());
         keep(entry);
     }
 
@@ -249,12 +259,12 @@ public final class ProducerStates {
         recount();
     }
 
-    /// See [PartitionLog#countProducersIn].
+    /// Starts counting the producers in `pool`; see [ProducerMemory].
     public void countIn(MemoryPool pool) {
         memory = new ProducerMemory(pool, entries.size());
     }
 
-    /// The log is closed.
+    /// Releases the counted memory when the log is closed.
     public void stopCounting() {
         if (memory != null) memory.onChanged(0);
         memory = null;
@@ -264,7 +274,7 @@ public final class ProducerStates {
         if (memory != null) memory.onChanged(entries.size());
     }
 
-    /// See [PartitionLog#forgetIdleProducers]. The newest one stays, because it is free.
+    /// Forgets idle producers to free memory. The most recent one stays, because the first producer is not counted.
     public void forgetIdle(long olderThanMs) {
         int before = entries.size();
         if (before <= 1) return;
@@ -274,16 +284,17 @@ public final class ProducerStates {
                 .orElseThrow();
         expire(Math.min(olderThanMs, newestMs));
         if (entries.size() == before) return;
-        admitsFormer = true; // They may come back, with any sequence.
+        admitsFormer = true; // They may return with any sequence number.
         earlier.clear();
     }
 
-    /// Producers may come that were at another log before.
+    /// Accepts any first sequence number from unknown producers, which may come from a deleted topic of the same
+    /// name.
     public void admitFormer() {
         admitsFormer = true;
     }
 
-    /// Whether none can have come from another log, nor have been forgotten for their number.
+    /// Whether no producer can have come from a deleted topic or have been evicted.
     public boolean mayBeAll() {
         return !admitsFormer && entries.size() < limit - limit / 10 - 1;
     }
@@ -306,11 +317,11 @@ public final class ProducerStates {
     }
 
     public void clear() {
-        turnedAway.clear();
+        rejectedBatches.clear();
         entries.clear();
         earlier.clear();
-        undecided.clear();
-        admissions.clear();
+        unstable.clear();
+        verified.clear();
         recount();
     }
 
@@ -318,19 +329,19 @@ public final class ProducerStates {
         return entries.isEmpty();
     }
 
-    /// As of now, when the log ends at `endOffset`. A later cut begins with it.
+    /// A snapshot at `endOffset`, the current end of the log. It is also kept in memory for later truncations.
     public ProducerSnapshot snapshot(long endOffset) {
         ProducerSnapshot now = new ProducerSnapshot(endOffset, all());
         earlier.add(now);
         return now;
     }
 
-    /// The log was cut and ends at `endOffset`: what is known now is the newest of the states from before the cut,
-    /// and the batches since then.
-    public void onCut(long endOffset, HeaderReplay log, long nowMs) throws IOException {
+    /// Rebuilds the state after a truncation to `endOffset`, from the newest snapshot below it and the batches
+    /// since.
+    public void onTruncated(long endOffset, HeaderReplay log, long nowMs) throws IOException {
         ProducerSnapshot before = earlier.upTo(endOffset);
-        undecided.clear();
-        admissions.clear();
+        unstable.clear();
+        verified.clear();
         if (entries.isEmpty() && before.entries().isEmpty()) return;
         entries.clear();
         restore(before, log, endOffset);
@@ -341,7 +352,7 @@ public final class ProducerStates {
         recount();
     }
 
-    /// In the order of their producer ids.
+    /// Sorted by producer id.
     private List<ProducerEntry> all() {
         Collection<ProducerEntry> all = entries.values();
         return all.stream()
@@ -349,8 +360,8 @@ public final class ProducerStates {
                 .toList();
     }
 
-    /// The last offset of each producer's last batch; of its last marker when that has begun an epoch without
-    /// batches.
+    /// By producer id, the last offset of its last batch, or of its last marker if it has no batch in its current
+    /// epoch.
     public Map<Long, Long> lastOffsets() {
         return entries.values().stream()
                 .collect(Collectors.toUnmodifiableMap(

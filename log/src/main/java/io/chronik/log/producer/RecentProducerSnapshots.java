@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// What was known of a log's producers at some earlier ends of it: the last few checkpoints. A truncation to behind one
-/// of them has to read the log from there only. Owned by the log's lane.
+/// The producer snapshots of a log's last few checkpoints, in memory. After a truncation, producer state is rebuilt
+/// from the newest one that is still valid instead of from the start of the log. Owned by the log's lane.
 final class RecentProducerSnapshots {
     private static final int KEPT = 4;
     private static final ProducerSnapshot OF_NOTHING = new ProducerSnapshot(0, List.of());
 
-    /// Ascending by offset.
+    /// Sorted by offset.
     private final Deque<ProducerSnapshot> snapshots = new ArrayDeque<>();
 
     void add(ProducerSnapshot snapshot) {
@@ -19,7 +19,7 @@ final class RecentProducerSnapshots {
         if (snapshots.size() > KEPT) snapshots.removeFirst();
     }
 
-    /// The newest not above `endOffset`, where the log ends now; those above are void.
+    /// Drops the snapshots above `endOffset`, the log's new end, and returns the newest remaining one.
     ProducerSnapshot upTo(long endOffset) {
         while (!snapshots.isEmpty() && snapshots.getLast().offset() > endOffset) snapshots.removeLast();
         return snapshots.isEmpty() ? OF_NOTHING : snapshots.getLast();

@@ -5,25 +5,25 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Batches of producers that were refused for the moment: they come again, and what their producer has sent behind
-/// them may not be taken before. Needed where the log does not know the producer's last sequence. Owned by the log's
-/// lane.
+/// Remembers, per producer, the first batch that was rejected with a retriable error. The producer will retry it,
+/// so its later batches must not be accepted first. This matters only when the log does not know the producer's
+/// last sequence number. Owned by the log's lane.
 final class RejectedBatches {
-    /// Producers; those that were refused longest ago are forgotten first.
-    private static final int MOST = 1_000;
+    /// The maximum number of producers. The oldest entry is dropped first.
+    private static final int MAX_PRODUCERS = 1_000;
 
     private record First(short epoch, int sequence) {}
 
     private final Map<Long, First> byProducer = new LinkedHashMap<>(0);
 
-    /// The batch at `at` was refused.
+    /// The batch at `at` was rejected.
     void add(ByteBuffer buffer, int at) {
-        First refused = new First(BatchHeader.producerEpoch(buffer, at), BatchHeader.baseSequence(buffer, at));
+        First rejected = new First(BatchHeader.producerEpoch(buffer, at), BatchHeader.baseSequence(buffer, at));
         byProducer.merge(
                 BatchHeader.producerId(buffer, at),
-                refused,
+                rejected,
                 (known, next) -> known.epoch == next.epoch && known.sequence <= next.sequence ? known : next);
-        if (byProducer.size() > MOST)
+        if (byProducer.size() > MAX_PRODUCERS)
             byProducer.remove(byProducer.keySet().iterator().next());
     }
 
@@ -35,8 +35,8 @@ final class RejectedBatches {
         byProducer.clear();
     }
 
-    /// Whether another batch of its producer and epoch has to come before that at `at`.
-    boolean belongBefore(ByteBuffer buffer, int at) {
+    /// Whether a rejected batch of the same producer and epoch must precede the batch at `at`.
+    boolean mustPrecede(ByteBuffer buffer, int at) {
         First first = byProducer.get(BatchHeader.producerId(buffer, at));
         return first != null
                 && first.epoch == BatchHeader.producerEpoch(buffer, at)

@@ -5,19 +5,21 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The transactions of one log that are open, and those that have ended by a marker that is not committed yet: until
-/// then another leader may have to write it again, and readers would see its end go back. That is all that is lost
-/// when a new process, or a cut, does not know of some of the latter. Owned by the log's lane.
+/// The transactions that hold back a log's last stable offset: those that are open, and those whose marker is not
+/// below the high watermark yet. Such a marker can be lost in a leader change, and consumers would then see the
+/// last stable offset move backwards. A restart or truncation can forget some of the second kind, which has no
+/// other effect than that. Owned by the log's lane.
 final class UnstableTransactions {
-    /// More are kept only while a log is read that has no snapshot of its producers.
+    /// Reached only while recovery replays a log that has no producer snapshot.
     private static final int MAX_ENDED = 1 << 16;
 
     private record Ended(long firstOffset, long sinceMs, long markerOffset) {}
 
-    /// Since when, by the offset at which it began.
+    /// The start time of each open transaction, by first offset.
     private final TreeMap<Long, Long> open = new TreeMap<>();
 
-    /// Ascending by both offsets: one that began later than another, and ended before it, makes no difference.
+    /// Ascending by both offsets. A transaction that started later and ended earlier than another one has no
+    /// effect, and is dropped.
     private final Deque<Ended> ended = new ArrayDeque<>();
 
     void begin(ProducerEntry.Open transaction) {
@@ -31,7 +33,7 @@ final class UnstableTransactions {
         if (ended.size() > MAX_ENDED) ended.remove();
     }
 
-    /// Where the first one begins that is open besides `transaction`; `otherwise` when there is none.
+    /// The first offset of the oldest open transaction other than `transaction`, or `otherwise` if there is none.
     long firstOffsetBeside(ProducerEntry.Open transaction, long otherwise) {
         for (long firstOffset : open.keySet()) if (firstOffset != transaction.firstOffset()) return firstOffset;
         return otherwise;

@@ -9,18 +9,20 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// The transactions that may begin in a log, as their coordinators have said (KIP-890): one that a coordinator does
-/// not know of would never end here. Each counts until its producer's next batch or marker. Owned by the log's lane.
+/// The transactions that their coordinator has verified for this partition but that have not written here yet
+/// (KIP-890). A transaction that its coordinator does not know would never get a marker, so it must not start. A
+/// verification is valid until the producer's next batch or marker. Owned by the log's lane.
 final class VerifiedTransactions {
-    /// `ownEpoch`: no other transaction of the producer has this epoch, so that its sequences begin with 0.
-    private record Admission(short epoch, boolean ownEpoch) {}
+    /// `ownEpoch` means that no other transaction of the producer has this epoch, so its sequence numbers start at
+    /// 0.
+    private record Verification(short epoch, boolean ownEpoch) {}
 
-    private final Map<Long, Admission> byProducer = new HashMap<>();
+    private final Map<Long, Verification> byProducer = new HashMap<>();
 
-    /// An answer about an earlier epoch may come late.
+    /// Ignores a late verification of an older producer epoch.
     void add(long producerId, short epoch, boolean ownEpoch) {
-        Admission known = byProducer.get(producerId);
-        if (known == null || known.epoch <= epoch) byProducer.put(producerId, new Admission(epoch, ownEpoch));
+        Verification known = byProducer.get(producerId);
+        if (known == null || known.epoch <= epoch) byProducer.put(producerId, new Verification(epoch, ownEpoch));
     }
 
     void remove(long producerId) {
@@ -31,29 +33,29 @@ final class VerifiedTransactions {
         byProducer.clear();
     }
 
-    /// Whether the batch at `at` can only be the first of its producer's epoch.
+    /// Whether the batch at `at` must be the first one of its producer's epoch.
     boolean startSequences(ByteBuffer buffer, int at) {
-        Admission admission = byProducer.get(BatchHeader.producerId(buffer, at));
-        return admission != null && admission.ownEpoch;
+        Verification verification = byProducer.get(BatchHeader.producerId(buffer, at));
+        return verification != null && verification.ownEpoch;
     }
 
-    /// What to answer to the data batch at `at` when it is not part of the transaction that it says, or not of the
-    /// one that is open. `known` is its producer.
+    /// Rejects the data batch at `at` if it is transactional but its transaction is neither open nor verified, or
+    /// if it is not transactional although its producer has an open transaction. `known` is the producer's state.
     Optional<Rejected> check(@Nullable ProducerEntry known, ByteBuffer buffer, int at) {
         if (!BatchHeader.isTransactional(buffer, at)) {
             return known == null || known.open() == null
                     ? Optional.empty()
-                    : refused(buffer, at, "writes outside of its open transaction");
+                    : rejected(buffer, at, "writes outside of its open transaction");
         }
         short epoch = BatchHeader.producerEpoch(buffer, at);
         if (known != null && known.isInTransaction(epoch)) return Optional.empty();
-        Admission admission = byProducer.get(BatchHeader.producerId(buffer, at));
-        return admission != null && admission.epoch == epoch
+        Verification verification = byProducer.get(BatchHeader.producerId(buffer, at));
+        return verification != null && verification.epoch == epoch
                 ? Optional.empty()
-                : refused(buffer, at, "has no open transaction here");
+                : rejected(buffer, at, "has no open transaction in this partition");
     }
 
-    private static Optional<Rejected> refused(ByteBuffer buffer, int at, String why) {
+    private static Optional<Rejected> rejected(ByteBuffer buffer, int at, String why) {
         return Optional.of(
                 new Rejected(Errors.INVALID_TXN_STATE, "producer " + BatchHeader.producerId(buffer, at) + " " + why));
     }

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Optional;
 
-/// Bytes of a segment file, which stays open until this is closed.
+/// A range of a local segment file, which stays open until the slice is closed.
 record FileSlice(Segment segment, DiskFile file, long baseOffset, long filePosition, int sizeBytes)
         implements LogSlice {
     @Override
@@ -28,7 +28,7 @@ record FileSlice(Segment segment, DiskFile file, long baseOffset, long filePosit
         segment.file().release();
     }
 
-    /// Nothing to read at `baseOffset` now.
+    /// There is nothing to read at `baseOffset` yet.
     record Empty(long baseOffset) implements LogSlice {
         @Override
         public int sizeBytes() {

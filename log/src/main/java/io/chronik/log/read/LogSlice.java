@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Optional;
 
-/// A run of whole batches inside one segment file. It keeps the file open until [#close()], also when retention
+/// Consecutive complete batches in one file. The slice keeps the file open until [#close()], even if retention
 /// deletes it meanwhile. Close it exactly once, from any thread.
 public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
     int sizeBytes();
@@ -16,10 +16,10 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
     /// Position of the first byte in the segment file.
     long filePosition();
 
-    /// The channel to sendfile from, when the disk is a real one.
+    /// The channel for sendfile. Empty on a simulated disk.
     Optional<FileChannel> channel();
 
-    /// Copies the bytes out: TLS, down-conversion, coordinators, simulated disks.
+    /// Copies the bytes to the heap, for TLS, coordinators and simulated disks.
     ByteBuffer copy() throws IOException;
 
     @Override

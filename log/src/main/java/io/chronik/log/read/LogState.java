@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/// What a [SegmentedLog] publishes after each change. The last segment may grow after this was published: what of
-/// it belongs to this state is in [Tail]. A state whose files are gone (retention, compaction) asks the `latest`
-/// one.
+/// The immutable [LogView] that a log publishes after each change.
+///
+/// The last segment keeps growing after publication, so readers take its size and maximum timestamp from [Tail] and
+/// never from the segment. If a file is gone because of retention or compaction, the read is retried on the
+/// `latest` state. If the log was truncated meanwhile, a corrupt-looking read is not reported as damage.
 public record LogState(
         Supplier<LogState> latest,
         LogFiles files,
@@ -39,7 +41,7 @@ public record LogState(
         long writtenBytes)
         implements LogView {
 
-    /// `endPosition` is where the last segment ended; `sealedBytes` is the size of those before it.
+    /// `endPosition` is the size of the last segment at publication. `sealedBytes` is the total size of the others.
     public record Tail(int endPosition, long maxTimestamp, long maxTimestampOffset, long sealedBytes) {}
 
     @Override
@@ -87,15 +89,15 @@ public record LogState(
             LogState newer = newer(replacedMeanwhile);
             return newer.tryRead(fromOffset, limitOffset, maxBytes, atLeastOne);
         } catch (LogDamaged e) {
-            if (!isCut()) throw e;
-            throw new LogFailure("the log was cut while it was read at offset " + fromOffset, e, false);
+            if (!isTruncated()) throw e;
+            throw new LogFailure("the log was truncated during a read at offset " + fromOffset, e, false);
         } catch (IOException e) {
             throw LogFailure.of("read at offset " + fromOffset, e);
         }
     }
 
-    /// The log was cut after this was published: the files may hold other records.
-    boolean isCut() {
+    /// Whether the log has been truncated since this state was published, so that the files may hold other records.
+    boolean isTruncated() {
         return latest.get().generation != generation;
     }
 
@@ -105,13 +107,13 @@ public record LogState(
         return newer;
     }
 
-    /// Where it ends, as those know who make it durable.
+    /// The end of the log as a byte position, for the syncer.
     public DurableMark.Position reached() {
         long base = segments.isEmpty() ? -1 : segments.getLast().baseOffset();
         return new DurableMark.Position(generation, base, tail.endPosition, writtenBytes);
     }
 
-    /// The last segment that begins at or below `offset`; 0 when all begin above it.
+    /// The index of the last segment that starts at or below `offset`, or 0 if all start above it.
     public int indexOf(long offset) {
         int low = 0;
         int high = segments.size();
@@ -131,7 +133,7 @@ public record LogState(
         return isLast(index) ? tail.endPosition : segments.get(index).sizeBytes();
     }
 
-    /// Exclusive: where the offsets of a segment end.
+    /// The end offset (exclusive) of a segment.
     long nextOffset(int index) {
         return isLast(index) ? endOffset : segments.get(index).nextOffset();
     }
@@ -151,14 +153,14 @@ public record LogState(
     }
 
     private interface Query {
-        Optional<TimestampAndOffset> ask(TimeLookup lookup) throws IOException;
+        Optional<TimestampAndOffset> run(TimeLookup lookup) throws IOException;
     }
 
-    private Optional<TimestampAndOffset> lookUp(long limitOffset, Query question) {
+    private Optional<TimestampAndOffset> lookUp(long limitOffset, Query query) {
         try {
-            return question.ask(new TimeLookup(this, Math.min(limitOffset, endOffset)));
+            return query.run(new TimeLookup(this, Math.min(limitOffset, endOffset)));
         } catch (NoSuchFileException replacedMeanwhile) {
-            return newer(replacedMeanwhile).lookUp(limitOffset, question);
+            return newer(replacedMeanwhile).lookUp(limitOffset, query);
         } catch (IOException e) {
             throw LogFailure.of("lookup by timestamp", e);
         }

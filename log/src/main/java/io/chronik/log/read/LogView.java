@@ -8,35 +8,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// An immutable, published state of a [PartitionLog], safe on any thread. Offsets that end in `End` are exclusive.
-/// Reads may touch the disk (page cache) and so may block briefly; they never wait for a sync.
+/// An immutable snapshot of a partition's log, safe on any thread. End offsets are exclusive. Reads can block
+/// briefly on the disk, but do not wait for a group commit.
 public interface LogView {
     long startOffset();
 
     long endOffset();
 
-    /// Everything below survives a crash of this machine.
+    /// Everything below this offset survives a crash of this machine.
     long durableEndOffset();
 
     /// Bytes in all segments.
     long sizeBytes();
 
-    /// The epoch of the last batch, or -1 when the log is empty and no epoch began.
+    /// The latest leader epoch, or -1 if there is none.
     int lastEpoch();
 
-    /// True when recovery or a read found damage below what was known to be durable. See [#damage()].
+    /// Whether recovery or a read has found damage in data that was durable. See [#damage()].
     boolean damaged();
 
-    /// The first damaged offset; Long.MAX_VALUE when not damaged.
+    /// The first damaged offset, or `Long.MAX_VALUE` if there is no damage.
     long damagedFromOffset();
 
-    /// Reads inside these ranges fail with [LogDamaged]; what is before and behind them is served. Ascending.
+    /// The damaged ranges, sorted by offset. A read inside one throws `LogDamaged`; all other records are served.
     List<DamagedRange> damage();
 
     /// Reads complete batches from one segment, starting with the batch that contains `fromOffset`. The slice ends
     /// before the first batch at or above `limitOffset`, and has at most `maxBytes`. If the first batch alone is
-    /// larger, it is returned only with `atLeastOne`. The slice is empty at the end of the log. The caller must close
-    /// it.
+    /// larger, it is returned only with `atLeastOne`. The slice is empty at the end of the log. The caller must
+    /// close it.
     ///
     /// Throws [LogDamaged] if `fromOffset` is in a damaged range, and `LogFailure` if the disk fails.
     ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne);
@@ -56,20 +56,20 @@ public interface LogView {
     /// The record with the largest timestamp among those below `limitOffset` (ListOffsets, KIP-734).
     Optional<TimestampAndOffset> maxTimestamp(long limitOffset);
 
-    /// The newest epoch not newer than `epoch`, and where it ends (KIP-101, KIP-279).
+    /// The largest leader epoch that is not above `epoch`, and its end offset (KIP-101, KIP-279).
     EpochEnd endOf(int epoch);
 
     OptionalInt epochAt(long offset);
 
-    /// For DescribeProducers: live producer ids of this partition.
+    /// The producers that this partition knows, for DescribeProducers.
     List<ActiveProducer> producers();
 
     record TimestampAndOffset(long timestampMs, long offset, int leaderEpoch) {}
 
-    /// Whether the producer has written in a transaction that has not ended here.
+    /// Whether the producer has an open transaction in this partition.
     boolean isInTransaction(long producerId, short producerEpoch);
 
-    /// The aborted transactions that readers of the committed records in [fromOffset, toOffset) have to know, in the
-    /// order in which they ended; perhaps some more.
+    /// The aborted transactions that a `read_committed` consumer of [fromOffset, toOffset) must know, in the order
+    /// of their markers. The list may include a few more.
     List<AbortedTransaction> aborted(long fromOffset, long toOffset);
 }

@@ -1,6 +1,6 @@
 package io.chronik.log.read;
 
-/// A read below the start or above the end of a log. No stack trace: clients cause it.
+/// A read below the start offset or above the end offset of a log. It has no stack trace, because clients cause it.
 public final class OffsetOutOfRange extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -7,8 +7,8 @@ import io.chronik.log.segment.SegmentReader;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Finds the slice of one segment that answers a read. Boundaries come from the recent batches where they reach, so
-/// that a read at the tail asks the disk for nothing; from the index and the headers behind it otherwise.
+/// Finds the slice of one segment for a read. Batch boundaries come from [RecentBatches] where possible, so that a
+/// read at the end of the log needs no disk access, and otherwise from the index and the headers that follow.
 final class SliceFinder {
     private final LogState state;
     private final Segment segment;
@@ -22,7 +22,7 @@ final class SliceFinder {
         this.end = state.endPosition(index);
     }
 
-    /// Empty when the segment holds nothing at or above `fromOffset`.
+    /// Empty if the segment has nothing at or above `fromOffset`.
     Optional<LogSlice> find(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) throws IOException {
         if (state.nextOffset(index) <= fromOffset) return Optional.empty();
         boolean keepOpen = false;

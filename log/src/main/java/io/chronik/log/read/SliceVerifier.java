@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 
-/// Checks the batches of a slice before it is served for the first time by this process: checksum, offsets, epoch.
-/// What fails is reported as damage, and never served.
+/// Checks the CRC, offsets and leader epoch of batches that recovery accepted unread, before this process first
+/// serves them. An invalid batch is reported as damage and is never served.
 final class SliceVerifier {
     private final LogState state;
     private final Segment segment;
@@ -24,7 +24,7 @@ final class SliceVerifier {
         this.scanner = new BatchScanner(file, state.endPosition(index));
     }
 
-    /// How far the bytes from `start` on, where the batch at `fromOffset` begins, are intact; at most `end`.
+    /// The end of the intact batches in [start, end). The batch at `start` has the base offset `fromOffset`.
     int intactEnd(int start, int end, long fromOffset) throws IOException {
         long expected = fromOffset;
         for (int position = start; position < end; ) {
@@ -54,8 +54,8 @@ final class SliceVerifier {
         return epochFits && (baseOffset == expected || !isContradictedByNext(position, lastOffset));
     }
 
-    /// The checksum does not cover the offset: a gap is compaction's only when the next batch does not begin inside
-    /// it.
+    /// The CRC does not cover the base offset. A gap is attributed to compaction only if the next batch starts
+    /// after this one ends.
     private boolean isContradictedByNext(int position, long lastOffset) throws IOException {
         int next = position + scanner.sizeAt(position);
         return scanner.batchAt(next) && BatchHeader.baseOffset(scanner.buffer(), scanner.at(next)) <= lastOffset;
@@ -69,7 +69,7 @@ final class SliceVerifier {
             nextOffset = BatchHeader.baseOffset(scanner.buffer(), scanner.at(next));
         }
         DamagedRange range = new DamagedRange(segment.baseOffset(), position, next, expected, nextOffset);
-        state.files().damage().report(range, () -> !state.isCut());
+        state.files().damage().report(range, () -> !state.isTruncated());
     }
 
     private int nextBatch(int position, long expected) throws IOException {

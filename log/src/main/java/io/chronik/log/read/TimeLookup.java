@@ -13,8 +13,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds records by their timestamps, below an offset (ListOffsets). Decompresses the one batch that holds the
-/// answer.
+/// Finds a record by timestamp below a limit offset, for ListOffsets. Only batches that can contain the record are
+/// decompressed.
 final class TimeLookup {
     private final LogState state;
     private final long limitOffset;

@@ -18,21 +18,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a process has written down of a log besides its records, and the next one can begin with. Every part of it may
-/// be missing.
+/// What the previous process recorded about a log besides its segments: checkpoints, the producer snapshot and the
+/// leader epochs. Any of these can be missing.
 final class CheckpointedState {
     private static final Pattern SEGMENT_NAME = Pattern.compile("[0-9]{20}\\.log");
 
     private final LogFiles files;
 
-    /// What is in the directory, sorted: most logs have few of the files that there may be, and asking for each takes
-    /// time.
+    /// The sorted directory listing. Most logs have few of the optional files, and one listing is faster than
+    /// probing for each.
     private final Set<String> names;
 
-    /// The log's own.
+    /// The log's own checkpoint.
     private final Optional<LogCheckpoint> written;
 
-    /// What a clean stop knew, when that is more than the log's own checkpoint knows.
+    /// The state from the last clean shutdown, if it is newer than the log's own checkpoint.
     private final @Nullable ClosedLog closed;
 
     private CheckpointedState(LogFiles files, Set<String> names, Optional<ClosedLog> ofCleanStop) throws IOException {
@@ -46,7 +46,7 @@ final class CheckpointedState {
                 .orElse(null);
     }
 
-    /// Empty when there was no log. Takes what the last clean stop knew, and finishes a compaction that was decided.
+    /// Empty if the log does not exist yet. First completes a compaction swap that was committed before a crash.
     static Optional<CheckpointedState> of(LogFiles files, Optional<ClosedLog> ofCleanStop) throws IOException {
         PartitionDirectory directory = files.directory();
 
@@ -64,17 +64,17 @@ final class CheckpointedState {
         return true;
     }
 
-    /// What is believed of the segments.
+    /// The newest checkpoint, which recovery trusts.
     Optional<LogCheckpoint> checkpoint() {
         return closed == null ? written : Optional.of(closed.checkpoint());
     }
 
-    /// The recovery point of the log's own checkpoint; -1 when it has none.
+    /// The recovery point of the log's own checkpoint, or -1 if it has none.
     long writtenPoint() {
         return written.map(LogCheckpoint::recoveryPoint).orElse(-1L);
     }
 
-    /// Also when it is damaged.
+    /// True even if the file is corrupt.
     boolean hasCheckpointFile() {
         return names.contains(LogCheckpoint.FILE);
     }
@@ -87,7 +87,8 @@ final class CheckpointedState {
         return wasCompacted() ? OffsetCheckpoints.of(files).readCleanEnd().orElse(0) : 0;
     }
 
-    /// Where the segments begin that are there, ascending. Deletes what an interrupted write left beside them.
+    /// The sorted base offsets of the segment files. Also deletes the leftovers of interrupted writes and
+    /// compactions.
     List<Long> segmentBases() throws IOException {
         List<Long> bases = new ArrayList<>();
         for (String name : names) {
@@ -100,7 +101,7 @@ final class CheckpointedState {
         return bases;
     }
 
-    /// Of a log whose segments begin at `bases`.
+    /// The log start offset, given that the segments start at `bases`.
     long startOffset(List<Long> bases) throws IOException {
         OptionalLong stored = names.contains(OffsetCheckpoints.START_OFFSET)
                 ? OffsetCheckpoints.of(files).readStartOffset()

@@ -16,8 +16,18 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/// Opens what a log left on disk: what was [CheckpointedState] of it, and its segments, which have the last word (see
-/// [SegmentRecovery]). What was lost besides them (indexes, epochs, producers) is rebuilt. Used once, on one thread.
+/// Rebuilds a log from its files when it is opened. An instance is used once, on one thread, before the log has a
+/// lane. The commit journal has already been replayed.
+///
+/// 1. [CheckpointedState] completes a committed compaction swap, deletes temporary files, and reads the
+///    checkpoints.
+/// 2. Segments that retention had already removed from the log are deleted.
+/// 3. [SegmentRecovery] validates everything above the recovery point, and truncates a torn tail.
+/// 4. Producer state and leader epochs are loaded from their checkpoints, and the later batch headers are replayed.
+///
+/// The segments are the source of truth. Checkpoints only save work, and whatever is missing or corrupt in them is
+/// rebuilt. Afterwards everything below the end offset is durable, and is either readable or reported as damaged. A
+/// crash during recovery is harmless, because every step can be repeated.
 public final class LogRecovery {
     private final LogFiles files;
     private final LogSettings settings;
@@ -25,7 +35,7 @@ public final class LogRecovery {
     private final long nowMs;
     private final ProducerStates producers;
 
-    /// What it found.
+    /// The state of the recovered log.
     public record Recovered(
             List<Segment> segments,
             boolean rolled,
@@ -72,15 +82,16 @@ public final class LogRecovery {
                 segments.rolled(),
                 startOffset,
                 endOffset,
-                // The log's own: what only the clean stop knew is to be written again, before retention counts on it.
+                // The log's own checkpoint: state from the clean shutdown must be checkpointed again before
+                // retention relies on it.
                 known.writtenPoint(),
                 Math.min(known.cleanEndOffset(), endOffset),
                 epochs,
                 producers);
     }
 
-    /// Retention made the start offset durable, but a crash may have come before all files were gone. What the
-    /// producer states still have to be read from stays until the next retention.
+    /// Deletes the segments below the start offset, which a crash during retention can leave behind. Segments that
+    /// are still needed to rebuild producer state stay until the next retention run.
     private List<Long> dropBelow(long startOffset, List<Long> bases, CheckpointedState known) throws IOException {
         if (bases.size() < 2) return bases;
         long needed = known.producers().map(ProducerSnapshot::offset).orElse(0L);
@@ -98,7 +109,7 @@ public final class LogRecovery {
         return bases.subList(kept, bases.size());
     }
 
-    /// Epochs and producers as of the recovery point, then everything behind it.
+    /// Loads the leader epochs and producer state from their checkpoints, and replays the later batch headers.
     private LeaderEpochHistory replay(List<Segment> segments, long startOffset, long endOffset, CheckpointedState known)
             throws IOException {
         Optional<ProducerSnapshot> snapshot = snapshot(known, endOffset);
@@ -108,7 +119,8 @@ public final class LogRecovery {
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         Optional<LeaderEpochHistory> written = checkpoint.isPresent() ? known.epochs() : Optional.empty();
         long epochsFrom = written.isPresent() ? checkpoint.get().recoveryPoint() : startOffset;
-        // One that began at the recovery point had no record then; what came behind it may be of an older one.
+        // An epoch that started at the recovery point had no records then, and the later batches may be of an older
+        // epoch.
         Epochs epochs =
                 new Epochs(written.map(history -> history.before(epochsFrom)).orElse(LeaderEpochHistory.EMPTY));
         long from = Math.min(producersFrom, epochsFrom);

@@ -20,12 +20,25 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the segments that a log left on disk. Below the recovery point of its checkpoint it believes them; from there
-/// on it checks every batch. A torn tail is cut; damage is reported and kept. Used once, on one thread.
+/// Opens and validates the segments of one log (ADR 0008). An instance is used once, on one thread.
+///
+/// Data below the checkpoint's recovery point was durable, so it is accepted unread if the file sizes match, and is
+/// verified by its first read. Every batch above the recovery point is checked now. Invalid bytes fall into two
+/// cases:
+///
+/// - A *torn tail* or *lost write* is data that was never durable, and so never acknowledged. It is recognized by
+///   being at the end of the last segment, or by a zeroed sector or an incomplete batch in data that may not have
+///   been fsynced. The log is truncated there, and later segments are renamed to `.dropped`.
+/// - Anything else is *damage* to data that may have been acknowledged. The range is reported and kept, and the
+///   valid batches after it are still served. Offsets below the recovery point are never assigned again, even if
+///   their data is missing.
+///
+/// Files are fsynced and dropped from the page cache before they are checked, so that recovery sees what is really
+/// on the disk (ADR 0036).
 final class SegmentRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentRecovery.class);
 
-    /// Larger than the pieces that the page cache holds: each is forgotten as a whole or not at all.
+    /// Larger than any page cache folio. A folio is dropped only if the range covers all of it.
     private static final int CACHED_PIECE_BYTES = 4 << 20;
 
     private final LogFiles files;
@@ -43,15 +56,15 @@ final class SegmentRecovery {
 
     private final List<Segment> segments = new ArrayList<>();
 
-    /// Checked, and perhaps not durable yet.
+    /// The segments that were scanned and may not be durable yet.
     private final List<Segment> checked = new ArrayList<>();
 
-    /// Recovery itself has changed files or names.
+    /// Whether recovery has truncated or renamed a file.
     private boolean changed;
 
     private boolean rolled;
 
-    /// Where the last good batch of the last segment ends; before its size when something else follows.
+    /// The end of the last valid batch in the last segment. It is below the segment's size if invalid bytes follow.
     private int goodEnd;
 
     private long expectedOffset;
@@ -77,7 +90,8 @@ final class SegmentRecovery {
         this.gapsAllowed = settings.compaction().enabled() || known.wasCompacted();
     }
 
-    /// Opens those that begin at `bases`, as far as they belong to the log. All of them is durable when it returns.
+    /// Opens the segments with the base offsets `bases`, as far as they continue the log. All are durable when it
+    /// returns.
     void run(List<Long> bases) throws IOException {
         checkpoint.ifPresent(before -> before.damage().forEach(damage::report));
         expectedOffset = bases.isEmpty() ? startOffset : Math.min(bases.getFirst(), firstKnown());
@@ -92,7 +106,7 @@ final class SegmentRecovery {
         return segments;
     }
 
-    /// The last one takes no more batches.
+    /// Whether the last segment is sealed.
     boolean rolled() {
         return rolled;
     }
@@ -103,8 +117,8 @@ final class SegmentRecovery {
 
     private long firstKnown() {
         if (checkpoint.isEmpty()) return startOffset;
-        for (Metadata facts : checkpoint.get().segments()) {
-            if (facts.nextOffset() > startOffset) return facts.baseOffset();
+        for (Metadata metadata : checkpoint.get().segments()) {
+            if (metadata.nextOffset() > startOffset) return metadata.baseOffset();
         }
         return Math.max(startOffset, checkpoint.get().recoveryPoint());
     }
@@ -113,10 +127,11 @@ final class SegmentRecovery {
         boolean neverCheckpointed = checkpoint.isEmpty() && !known.hasCheckpointFile();
         for (int i = 0; i < bases.size(); i++) {
             long base = bases.get(i);
-            Optional<Metadata> facts = checkpoint.flatMap(before -> factsOf(before, base));
+            Optional<Metadata> metadata = checkpoint.flatMap(before -> metadataOf(before, base));
             boolean beyondCheckpoint =
                     checkpoint.isPresent() && base >= checkpoint.get().recoveryPoint();
-            // A damaged checkpoint was there once: gaps in the older segments are damage rather than lost writes.
+            // If the checkpoint is corrupt, one did exist, so gaps in older segments are damage and not lost
+            // writes.
             boolean mayBeUnsynced =
                     beyondCheckpoint || neverCheckpointed || (checkpoint.isEmpty() && i >= bases.size() - 2);
             if (!continuesAt(base, mayBeUnsynced)) {
@@ -124,9 +139,9 @@ final class SegmentRecovery {
                 return;
             }
             boolean last = i == bases.size() - 1;
-            boolean believed = facts.isPresent() && believes(facts.get(), checkpoint.get());
+            boolean trusted = metadata.isPresent() && matchesCheckpoint(metadata.get(), checkpoint.get());
             boolean intact =
-                    believed ? open(facts.get(), checkpoint.get(), last) : scan(base, facts, mayBeUnsynced, last);
+                    trusted ? open(metadata.get(), checkpoint.get(), last) : scan(base, metadata, mayBeUnsynced, last);
             if (!intact && !last) {
                 dropFrom(bases.subList(i + 1, bases.size()), expectedOffset);
                 return;
@@ -134,14 +149,14 @@ final class SegmentRecovery {
         }
     }
 
-    private static Optional<Metadata> factsOf(LogCheckpoint checkpoint, long base) {
+    private static Optional<Metadata> metadataOf(LogCheckpoint checkpoint, long base) {
         return checkpoint.segments().stream()
-                .filter(facts -> facts.baseOffset() == base)
+                .filter(metadata -> metadata.baseOffset() == base)
                 .findFirst();
     }
 
-    /// Whether the segment at `base` continues the log: offsets or bytes missing before it are reported as damage
-    /// where they may not be missing. False when they are a write that a crash lost.
+    /// Whether the segment at `base` continues the log. Returns false if it overlaps the previous one or follows a
+    /// lost write. Any other unexpected gap before it is reported as damage.
     private boolean continuesAt(long base, boolean mayBeUnsynced) {
         Segment last = segments.isEmpty() ? null : segments.getLast();
         boolean badTail = last != null && goodEnd < last.sizeBytes();
@@ -159,55 +174,57 @@ final class SegmentRecovery {
         return true;
     }
 
-    private boolean believes(Metadata facts, LogCheckpoint checkpoint) throws IOException {
-        long size = disk.size(files.directory().file(facts.baseOffset(), PartitionDirectory.LOG_SUFFIX));
-        boolean mayHaveGrown = facts.equals(checkpoint.segments().getLast());
-        return mayHaveGrown ? size >= facts.sizeBytes() : size == facts.sizeBytes();
+    private boolean matchesCheckpoint(Metadata metadata, LogCheckpoint checkpoint) throws IOException {
+        long size = disk.size(files.directory().file(metadata.baseOffset(), PartitionDirectory.LOG_SUFFIX));
+        boolean mayHaveGrown = metadata.equals(checkpoint.segments().getLast());
+        return mayHaveGrown ? size >= metadata.sizeBytes() : size == metadata.sizeBytes();
     }
 
-    /// A segment that the checkpoint knows; what was appended behind the recovery point is checked.
-    private boolean open(Metadata facts, LogCheckpoint checkpoint, boolean last) throws IOException {
-        Segment segment = Segment.of(facts, files.segmentFile(facts.baseOffset()));
+    /// Opens a segment that matches the checkpoint, and checks only what was appended after the recovery point.
+    private boolean open(Metadata metadata, LogCheckpoint checkpoint, boolean last) throws IOException {
+        Segment segment = Segment.of(metadata, files.segmentFile(metadata.baseOffset()));
         if (!segment.isEmpty() && segment.newestMs() < 0) segment.onUntimed(modifiedMs(segment));
         segments.add(segment);
-        goodEnd = facts.sizeBytes();
-        expectedOffset = facts.nextOffset();
+        goodEnd = metadata.sizeBytes();
+        expectedOffset = metadata.nextOffset();
         int size = (int) disk.size(segment.file().path());
-        if (size == facts.sizeBytes() || !facts.equals(checkpoint.segments().getLast())) return true;
+        if (size == metadata.sizeBytes()
+                || !metadata.equals(checkpoint.segments().getLast())) return true;
         segment.open(files.indexes().of(segment));
         files.indexes().onRemoved(segment);
-        return check(segment, facts.sizeBytes(), size, true, last);
+        return check(segment, metadata.sizeBytes(), size, true, last);
     }
 
-    /// A segment that the checkpoint does not know, or knows differently: all of it is checked.
-    private boolean scan(long base, Optional<Metadata> facts, boolean mayBeUnsynced, boolean last) throws IOException {
+    /// Checks all of a segment that is not in the checkpoint or does not match it.
+    private boolean scan(long base, Optional<Metadata> metadata, boolean mayBeUnsynced, boolean last)
+            throws IOException {
         Segment segment = new Segment(base, files.segmentFile(base), nowMs);
         segment.open(new SegmentIndex(base));
         segments.add(segment);
         long size = disk.size(segment.file().path());
         if (size > Integer.MAX_VALUE)
             throw new IOException("segment too large: " + segment.file().path());
-        boolean intact = check(segment, 0, (int) size, mayBeUnsynced, last && facts.isEmpty());
-        if (facts.isPresent() && expectedOffset < facts.get().nextOffset()) {
-            reportTail(segment, facts.get().nextOffset());
+        boolean intact = check(segment, 0, (int) size, mayBeUnsynced, last && metadata.isEmpty());
+        if (metadata.isPresent() && expectedOffset < metadata.get().nextOffset()) {
+            reportTail(segment, metadata.get().nextOffset());
         }
         if (!last && segment.isOpen()) segment.seal();
         return intact;
     }
 
-    /// When the last of its batches was appended, or later.
+    /// An upper bound on when the segment's last batch was appended.
     private long modifiedMs(Segment segment) throws IOException {
         return disk.modifiedMs(segment.file().path());
     }
 
-    /// Checks the batches in [from, size). False when the log ends here because a crash lost what followed.
+    /// Checks the batches in [from, size). Returns false if the log ends here because a crash lost what followed.
     private boolean check(Segment segment, int from, int size, boolean mayBeUnsynced, boolean last) throws IOException {
         checked.add(segment);
         scannedBytes += size - from;
         long modifiedMs = modifiedMs(segment);
         Disk.DiskFile file = segment.file().acquire();
         try {
-            believeTheDiskOnly(file, from);
+            dropCachedPages(file, from);
             BatchScanner scanner = new BatchScanner(file, size);
             SegmentScan scan = new SegmentScan(
                     segment,
@@ -228,10 +245,10 @@ final class SegmentRecovery {
         }
     }
 
-    /// From here on what is read behind `from` is on the disk. After a failed sync the kernel calls the pages clean
-    /// that it could not write: they can be read, and are nowhere else. So what may be dirty is written first, and
-    /// then all is forgotten (ADR 0036).
-    private void believeTheDiskOnly(Disk.DiskFile file, int from) throws IOException {
+    /// Ensures that reads from `from` on return what is on the disk. After a failed fsync, the kernel marks the
+    /// unwritten pages clean: they are readable but exist only in memory. So dirty pages are written first, and
+    /// then all pages are dropped (ADR 0036).
+    private void dropCachedPages(Disk.DiskFile file, int from) throws IOException {
         if (!foundDurable) file.sync();
         disk.dropCached(file.path(), from - from % CACHED_PIECE_BYTES, Long.MAX_VALUE);
     }
@@ -253,13 +270,13 @@ final class SegmentRecovery {
             segment.skipTo(scanner.end(), expectedOffset);
             return true;
         }
-        // Every log that had a direct tail ends with zeros.
+        // Trailing zeros are normal for a log that used direct I/O.
         (last && scanner.zerosEnd(goodEnd, scanner.end()) == scanner.end() ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("segment", file.path())
                 .addKeyValue("fromPosition", goodEnd)
                 .addKeyValue("endPosition", scanner.end())
                 .addKeyValue("endOffset", expectedOffset)
-                .log("torn tail cut");
+                .log("truncated a torn tail");
         file.truncate(goodEnd);
         changed = true;
         return false;
@@ -271,7 +288,7 @@ final class SegmentRecovery {
             LOG.atWarn()
                     .addKeyValue("segment", path)
                     .addKeyValue("endOffset", fromOffset)
-                    .log("segment behind a lost write dropped");
+                    .log("dropped a segment that follows a lost write");
             disk.rename(path, path.resolveSibling(path.getFileName() + ".dropped"));
             changed = true;
         }
@@ -287,7 +304,7 @@ final class SegmentRecovery {
         expectedOffset = nextOffset;
     }
 
-    /// What was durable up to `recoveryPoint` and is not there at all.
+    /// Reports the data that was durable up to `recoveryPoint` but is now missing entirely.
     private void reportMissing(long recoveryPoint) {
         if (expectedOffset >= recoveryPoint) return;
         if (segments.isEmpty()) {
@@ -300,14 +317,14 @@ final class SegmentRecovery {
         reportTail(segments.getLast(), recoveryPoint);
     }
 
-    /// The names of what was found behind the recovery point may be in memory only, and so may be what recovery has
-    /// changed. It is about to be served as durable.
+    /// Fsyncs recovery's own changes and the directory entries of the scanned segments, which may exist only in
+    /// memory. The log is about to report them as durable.
     private void makeDurable() throws IOException {
         if (changed) syncChecked();
         if (changed || (!foundDurable && !checked.isEmpty())) files.directory().sync();
         for (Segment segment : checked) segment.onNameDurable();
         if (scannedBytes > 0) {
-            // Every log that was written to has something to scan: thousands of lines after a kill.
+            // After a crash every active log has something to scan, so the normal case is not logged at INFO.
             (changed || !damage.ranges().isEmpty() ? LOG.atInfo() : LOG.atDebug())
                     .addKeyValue("directory", files.directory().path())
                     .addKeyValue("scannedBytes", scannedBytes)

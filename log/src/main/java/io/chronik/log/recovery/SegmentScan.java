@@ -10,10 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// Checks the batches of one segment from some batch boundary on: length, checksum, offsets, epochs. Tells what
-/// follows the last good one, and what is damaged before it.
+/// Checks the length, CRC, offsets and leader epoch of each batch in one segment, starting at a batch boundary.
+/// Reports where the last valid batch ends and which ranges before it are damaged.
 final class SegmentScan {
-    /// Gets every good batch: it is at `at` of `buffer`, and at `position` of the segment.
+    /// Receives each valid batch, which is at `at` in `buffer` and at `position` in the segment.
     interface Sink {
         void onBatch(ByteBuffer buffer, int at, int position);
     }
@@ -28,8 +28,8 @@ final class SegmentScan {
     private int lastEpoch;
     private boolean lostWrites;
 
-    /// `gapsAllowed`: offsets may be missing (compaction). `mayBeUnsynced`: what is scanned was perhaps never
-    /// durable, so that a hole can be a lost write.
+    /// `gapsAllowed` means that compaction may have removed offsets. `mayBeUnsynced` means that the data may never
+    /// have been durable, so a hole can be a lost write.
     SegmentScan(Segment segment, BatchScanner scanner, Start start, boolean gapsAllowed, boolean mayBeUnsynced) {
         this.segment = segment;
         this.scanner = scanner;
@@ -52,7 +52,7 @@ final class SegmentScan {
         }
     }
 
-    /// Everything from here to the end of the file is not batches.
+    /// The end of the last valid batch that belongs to the log.
     int position() {
         return position;
     }
@@ -69,7 +69,8 @@ final class SegmentScan {
         return damage;
     }
 
-    /// Whether good batches follow a hole that an unfinished write left: none of them was ever durable as a whole.
+    /// Whether the scan stopped at a hole that a lost write left. The valid batches after it were never
+    /// acknowledged.
     boolean lostWrites() {
         return lostWrites;
     }
@@ -94,8 +95,8 @@ final class SegmentScan {
         return offsetFits && (batchEpoch >= epoch || batchEpoch == RecordBatch.NO_PARTITION_LEADER_EPOCH);
     }
 
-    /// Offset and epoch are not covered by the checksum: one that jumps is wrong when the next batch, which fits
-    /// what came before, does not fit behind it.
+    /// The CRC does not cover the base offset or the leader epoch. A jump in either is treated as corruption if the
+    /// next batch fits the preceding log but does not fit after this batch.
     private boolean contradictedByNext(int at, long nextOffset, int epoch) throws IOException {
         int next = at + scanner.sizeAt(at);
         if (!scanner.batchAt(next)) return false;
@@ -114,7 +115,7 @@ final class SegmentScan {
         position += scanner.sizeAt(position);
     }
 
-    /// Goes on behind a bad region when good batches follow; false at the tail.
+    /// Skips an invalid region if valid batches follow it. Returns false at a torn tail or a lost write.
     private boolean stepOverHole() throws IOException {
         int from = position;
         int next = nextGood(from);

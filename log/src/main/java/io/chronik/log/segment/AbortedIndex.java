@@ -5,8 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 
-/// The transactions that were aborted by a marker in one segment, in the order of their markers. Grown by the segment's
-/// owner, read by any thread. A segment ends before it has more than [#MAX_COUNT]. On disk, as Kafka has it:
+/// The transaction index (`.txnindex`) of one segment: the transactions whose abort marker is in this segment, in
+/// marker order. The log's lane appends to it and any thread reads it. A segment is rolled once it has [#MAX_COUNT]
+/// entries. The file format is Kafka's:
 ///
 ///     version int16 | producerId int64 | firstOffset int64 | lastOffset int64 | lastStableOffset int64
 public final class AbortedIndex {
@@ -16,7 +17,7 @@ public final class AbortedIndex {
     private static final int LONGS = 4;
     private static final int FIRST_CAPACITY = 8 * LONGS;
 
-    /// Four for each transaction, as on disk. Written before `count` covers them.
+    /// Four longs per transaction, in the order of the file format. An entry is written before `count` includes it.
     private volatile long[] entries;
 
     private volatile int count;
@@ -38,7 +39,7 @@ public final class AbortedIndex {
         return count * ENTRY_BYTES;
     }
 
-    /// A marker that ended nothing is left out: it says nothing about records.
+    /// Ignores a marker that aborted no records.
     void append(EndMarker.Written marker) {
         EndMarker.Began began = marker.began();
         if (began == null) return;
@@ -52,7 +53,8 @@ public final class AbortedIndex {
         count = size + 1;
     }
 
-    /// Adds those to `found` that reach into [fromOffset, toOffset). False when none behind this segment can.
+    /// Adds the transactions that overlap [fromOffset, toOffset) to `found`. Returns false if no later segment can
+    /// have such a transaction.
     public boolean collect(long fromOffset, long toOffset, List<AbortedTransaction> found) {
         int size = count;
         long[] snapshot = entries;
@@ -81,7 +83,6 @@ public final class AbortedIndex {
         }
     }
 
-    /// Reads `entryCount` entries.
     static AbortedIndex read(ByteBuffer source, int entryCount) {
         long[] entries = new long[entryCount * LONGS];
         for (int at = 0; at < entries.length; at += LONGS) {

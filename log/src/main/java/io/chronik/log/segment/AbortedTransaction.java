@@ -1,4 +1,4 @@
 package io.chronik.log.segment;
 
-/// Readers of committed records leave out what the producer wrote from `firstOffset` on, up to its next marker.
+/// A `read_committed` consumer skips this producer's records from `firstOffset` up to its next transaction marker.
 public record AbortedTransaction(long producerId, long firstOffset) {}

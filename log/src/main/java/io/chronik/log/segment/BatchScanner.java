@@ -5,13 +5,13 @@ import io.chronik.log.disk.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// Reads batches of a segment file one after the other, through one window that is refilled from the disk.
-/// Positions are those of the file. One thread at a time.
+/// Reads the batches of a segment file in order through one reusable buffer, the window. All positions are file
+/// positions. Not thread-safe.
 public final class BatchScanner {
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int SECTOR_BYTES = 512;
 
-    /// Fewer zeros than these prove nothing.
+    /// A shorter run of zeros is no evidence of a lost write.
     private static final int MIN_ZEROS = 8;
 
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096);
@@ -23,7 +23,7 @@ public final class BatchScanner {
     private final int end;
     private ByteBuffer window;
 
-    /// The file position of the window's first byte; the window's limit tells how many bytes it holds.
+    /// The file position of the window's first byte. The window's limit is the number of bytes that it holds.
     private int windowAt;
 
     public BatchScanner(DiskFile file, int end) {
@@ -37,7 +37,7 @@ public final class BatchScanner {
         return end;
     }
 
-    /// Whether a plausible header is at `position`, with all of its batch before the end.
+    /// Whether there is a plausible header at `position` whose batch ends within the file.
     public boolean headerAt(int position) throws IOException {
         if (end - position < BatchHeader.SIZE) return false;
         load(position, BatchHeader.SIZE);
@@ -45,7 +45,7 @@ public final class BatchScanner {
         return BatchHeader.isPlausible(window, at) && BatchHeader.sizeBytes(window, at) <= end - position;
     }
 
-    /// Whether a whole batch with the right checksum is at `position`.
+    /// Whether there is a complete batch with a valid CRC at `position`.
     public boolean batchAt(int position) throws IOException {
         if (!headerAt(position)) return false;
         load(position, (int) BatchHeader.sizeBytes(window, at(position)));
@@ -56,7 +56,7 @@ public final class BatchScanner {
         return window;
     }
 
-    /// Where `position`, which was asked for last, is in [#buffer()].
+    /// The index in [#buffer()] of `position`, which must be the position that was checked last.
     public int at(int position) {
         return position - windowAt;
     }
@@ -65,11 +65,11 @@ public final class BatchScanner {
         return (int) BatchHeader.sizeBytes(window, at(position));
     }
 
-    /// The first position at or after `from` where a whole batch at or above `minBaseOffset` is; -1 when there is
-    /// none.
+    /// The first position at or after `from` with a valid batch whose base offset is at least `minBaseOffset`, or
+    /// -1.
     public int findBatch(int from, long minBaseOffset) throws IOException {
         for (int position = from; position <= end - BatchHeader.SIZE; position++) {
-            // No header is all zeros, and a file may go on with megabytes of them.
+            // Skip zeros quickly: no header is all zeros, and a preallocated file can have megabytes of them.
             position = Math.max(position, zerosEnd(position, end) - BatchHeader.SIZE);
             if (headerAt(position)
                     && BatchHeader.baseOffset(window, at(position)) >= minBaseOffset
@@ -81,8 +81,8 @@ public final class BatchScanner {
         return -1;
     }
 
-    /// Whether a sector in [from, to) holds nothing but zeros, the first one from `from` on: what is left of a
-    /// write that never reached the disk, because files only grow and their blocks are new.
+    /// Whether a sector in [from, to) contains only zeros. The first sector is checked from `from` on. A write that
+    /// never reached the disk leaves such a sector, because segment files only grow and their blocks are new.
     public boolean hasZeroSector(int from, int to) throws IOException {
         int sector = from;
         while (sector < to) {
@@ -101,7 +101,7 @@ public final class BatchScanner {
                 && BatchHeader.sizeBytes(window, at(position)) > end - position;
     }
 
-    /// Where in [from, to) the first byte is that is not zero; `to` when there is none.
+    /// The position of the first nonzero byte in [from, to), or `to` if there is none.
     public int zerosEnd(int from, int to) throws IOException {
         for (int position = from; position < to; ) {
             load(position, 1);

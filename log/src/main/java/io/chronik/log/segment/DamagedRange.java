@@ -1,7 +1,7 @@
 package io.chronik.log.segment;
 
-/// Offsets [fromOffset, toOffset) that were in the log and cannot be read any more: bytes [fromPosition,
-/// toPosition) of one segment fail their checks, or are gone. It is never cut away; the log goes on behind it.
+/// The offsets [fromOffset, toOffset) can no longer be read, because the bytes [fromPosition, toPosition) of one
+/// segment are corrupt or missing. The log is not truncated there: the records after the range are still served.
 public record DamagedRange(long segmentBaseOffset, int fromPosition, int toPosition, long fromOffset, long toOffset) {
     public DamagedRange {
         if (toOffset < fromOffset) throw new IllegalArgumentException("ends before it begins: " + fromOffset);

@@ -8,8 +8,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What is known to be damaged in one log. Recovery and reads report it, on any thread; it is never forgotten while
-/// the offsets are part of the log.
+/// The ranges of one log that are known to be damaged. Recovery and reads report them from any thread. A range is
+/// remembered as long as its offsets are part of the log.
 public final class DamagedRanges {
     private static final Logger LOG = LoggerFactory.getLogger(DamagedRanges.class);
 
@@ -20,15 +20,16 @@ public final class DamagedRanges {
         this.id = id;
     }
 
-    /// Ascending by offset.
+    /// Sorted by offset.
     public List<DamagedRange> ranges() {
         return ranges;
     }
 
-    /// What a reader found in a state that may be old: counts only when the log has not been cut since.
-    /// [SegmentedLog] publishes a cut before it forgets the damage behind it.
-    public synchronized void report(DamagedRange range, BooleanSupplier notCut) {
-        if (notCut.getAsBoolean()) report(range);
+    /// Reports damage that a reader found through a possibly stale view, unless the log has been truncated since.
+    /// The log publishes a truncation before it clears the damage above it, so a stale report is either ignored or
+    /// cleared.
+    public synchronized void report(DamagedRange range, BooleanSupplier notTruncated) {
+        if (notTruncated.getAsBoolean()) report(range);
     }
 
     public synchronized void report(DamagedRange range) {
@@ -43,7 +44,7 @@ public final class DamagedRanges {
                 .addKeyValue("segment", range.segmentBaseOffset())
                 .addKeyValue("fromPosition", range.fromPosition())
                 .addKeyValue("toPosition", range.toPosition())
-                .log("log is damaged: what is intact is served, nothing is cut");
+                .log("log is damaged: the intact records are still served, and nothing is truncated");
     }
 
     public synchronized void forgetBelow(long startOffset) {
@@ -63,7 +64,7 @@ public final class DamagedRanges {
         }
     }
 
-    /// Where the first damage behind `position` begins in a segment; `end` when there is none.
+    /// The start of the first damaged range after `position` in a segment, or `end` if there is none.
     public int nextPosition(long segmentBaseOffset, int position, int end) {
         int next = end;
         for (DamagedRange range : ranges) {
@@ -74,15 +75,15 @@ public final class DamagedRanges {
         return next;
     }
 
-    /// Where to cut a segment whose good batches below `endOffset` end at `position`: before damage that reaches beyond
-    /// that offset.
-    public int cutPosition(long segmentBaseOffset, long endOffset, int position) {
-        int cut = position;
+    /// Where to truncate a segment whose valid batches below `endOffset` end at `position`. That is earlier than
+    /// `position` if a damaged range before it extends beyond `endOffset`.
+    public int truncationPosition(long segmentBaseOffset, long endOffset, int position) {
+        int truncateAt = position;
         for (DamagedRange range : ranges) {
             if (range.segmentBaseOffset() == segmentBaseOffset && range.toOffset() > endOffset) {
-                cut = Math.min(cut, range.fromPosition());
+                truncateAt = Math.min(truncateAt, range.fromPosition());
             }
         }
-        return cut;
+        return truncateAt;
     }
 }

@@ -5,20 +5,20 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// Shows the headers of the batches in a log to somebody who rebuilds what can be rebuilt.
+/// Iterates over the batch headers of a log, to rebuild producer state and leader epochs.
 public record HeaderReplay(List<Segment> segments, LogFiles files) {
     public interface Sink {
         void onBatch(ByteBuffer buffer, int at);
     }
 
-    /// Where the files begin; empty without any.
+    /// The base offset of the first segment. Empty if there are no segments.
     public OptionalLong firstOffset() {
         return segments.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(segments.getFirst().baseOffset());
     }
 
-    /// All batches that end above `fromOffset`, in order.
+    /// Visits, in order, every batch that contains an offset at or above `fromOffset`.
     public void run(long fromOffset, Sink sink) throws IOException {
         for (Segment segment : segments) {
             if (segment.nextOffset() > fromOffset && !segment.isEmpty()) run(segment, fromOffset, sink);
@@ -47,8 +47,8 @@ public record HeaderReplay(List<Segment> segments, LogFiles files) {
                 : files.indexes().of(segment).offsets().floorPosition(offset);
     }
 
-    /// Whether a batch that began at `offset`, and was there when the log ended at `endOffset`, has been removed
-    /// since with all that belongs to it.
+    /// Whether the batch that started at `offset`, and existed when the log ended at `endOffset`, has since been
+    /// removed together with the rest of its transaction.
     public boolean hasLost(long offset, long endOffset) throws IOException {
         if (segments.isEmpty() || !files.damage().ranges().isEmpty()) return false;
         long firstOffset = segments.getFirst().baseOffset();

@@ -4,8 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// Indexes of sealed segments in memory, bounded in bytes for a whole log directory; those not used for longest go
-/// first. Any thread.
+/// An LRU cache of the indexes of sealed segments, with one size limit for a whole data directory. Thread-safe.
 public final class IndexCache {
     private final long limitBytes;
     private final Map<Segment, SegmentIndex> indexes = new LinkedHashMap<>(16, 0.75f, true);

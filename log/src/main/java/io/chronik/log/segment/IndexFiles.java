@@ -10,8 +10,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Reads and writes `.index`, `.timeindex` and `.txnindex` files. They are never synced: a seal in the checkpoint
-/// tells whether a file is what was written, and a wrong one is rebuilt from the segment.
+/// Reads and writes `.index`, `.timeindex` and `.txnindex` files. They are never fsynced. Instead, the checkpoint
+/// has their checksums ([SegmentIndex.Seal]), and an index that does not match is rebuilt from its segment.
 public record IndexFiles(Disk disk, PartitionDirectory directory) {
     public static final String CLEANED_SUFFIX = ".cleaned";
     private static final String CLEANED_INDEX_SUFFIX = PartitionDirectory.INDEX_SUFFIX + CLEANED_SUFFIX;
@@ -30,14 +30,14 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
         disk.delete(path(baseOffset, PartitionDirectory.ABORTED_INDEX_SUFFIX));
     }
 
-    /// Beside the files of the segment that is going to be replaced.
+    /// Writes the indexes of a compacted segment next to those of the segment that it will replace.
     public void writeCleaned(long baseOffset, SegmentIndex index, SegmentIndex.Seal seal) throws IOException {
         write(path(baseOffset, CLEANED_INDEX_SUFFIX), index.offsetBytes(seal.offsetEntries()));
         write(path(baseOffset, CLEANED_TIME_INDEX_SUFFIX), index.timeBytes(seal.timeEntries()));
         write(path(baseOffset, CLEANED_ABORTED_INDEX_SUFFIX), index.abortedBytes(seal.abortedEntries()));
     }
 
-    /// Takes what [#writeCleaned] wrote, when it is there.
+    /// Renames the files of [#writeCleaned] into place, if they exist.
     public void takeCleaned(long baseOffset) throws IOException {
         take(path(baseOffset, CLEANED_INDEX_SUFFIX), path(baseOffset, PartitionDirectory.INDEX_SUFFIX));
         take(path(baseOffset, CLEANED_TIME_INDEX_SUFFIX), path(baseOffset, PartitionDirectory.TIME_INDEX_SUFFIX));
@@ -48,7 +48,7 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
         if (disk.exists(cleaned)) disk.rename(cleaned, target);
     }
 
-    /// An empty index needs no file, and none that is there is read.
+    /// An empty index is neither written nor read.
     private void write(Path path, ByteBuffer content) throws IOException {
         if (!content.hasRemaining()) return;
         try (DiskFile file = disk.open(path, true)) {
@@ -58,7 +58,7 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
         }
     }
 
-    /// What was written when `seal` was made; empty when the files are missing or hold something else.
+    /// Reads the indexes that `seal` describes. Empty if a file is missing or does not match.
     Optional<SegmentIndex> read(long baseOffset, SegmentIndex.Seal seal) throws IOException {
         Optional<ByteBuffer> offsets = read(
                 path(baseOffset, PartitionDirectory.INDEX_SUFFIX),

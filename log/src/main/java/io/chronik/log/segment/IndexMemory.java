@@ -4,14 +4,14 @@ import io.chronik.base.MemoryPool;
 import io.chronik.log.file.RecentBatches;
 import org.jspecify.annotations.Nullable;
 
-/// Counts what one log keeps in memory to find batches in its active segment, which grows with the data written,
-/// against the node's limit for all logs. No write is rejected for it. Over the limit the log indexes fewer batches
-/// instead, and a read scans more headers. Owned by the log's lane.
+/// Counts the memory of one log's active segment index against the node's limit for all logs. Appends are never
+/// rejected for this limit. Instead, the log indexes fewer batches, and reads scan more headers. Owned by the log's
+/// lane.
 public final class IndexMemory {
     private static final int SPARSE_INTERVAL_BYTES = 512 * 1024;
-    /// This much is part of what a replica is estimated to cost.
+    /// This much is already included in the estimated cost of a replica.
     private static final long FREE_BYTES = 1_024;
-    /// The pool is shared by all logs, so it is changed in steps and not with every append.
+    /// All logs share the pool, so it is updated in steps and not on every append.
     private static final long STEP_BYTES = 512;
 
     private final MemoryPool pool;
@@ -29,10 +29,10 @@ public final class IndexMemory {
         return Math.max(indexIntervalBytes, SPARSE_INTERVAL_BYTES);
     }
 
-    /// `last` is the log's last segment now; null when it has none, or is closed.
+    /// `last` is the log's last segment, or null if the log is empty or closed.
     public void onChanged(@Nullable Segment last) {
         SegmentIndex index = last == null ? null : last.index();
-        // The arrays of an index double when they are full.
+        // An index's arrays double when they are full, so count twice its size.
         long bytes = last == null || index == null
                 ? 0
                 : 2 * index.sizeBytes() + RecentBatches.sizeBytes(last.file().recent());

@@ -1,6 +1,6 @@
 package io.chronik.log.segment;
 
-/// A read of bytes that fail their checksum although they were durable once.
+/// A read found corrupt or missing bytes in data that was once durable.
 public final class LogDamaged extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

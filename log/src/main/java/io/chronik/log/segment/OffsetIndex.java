@@ -3,8 +3,8 @@ package io.chronik.log.segment;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// Where some batches of a segment begin, sparse: (last offset of a batch, its position), both ascending.
-/// Grown by the segment's owner, read by any thread. On disk, as Kafka has it:
+/// The sparse offset index (`.index`) of one segment. It maps the last offset of a batch to the batch's position,
+/// and both are ascending. The log's lane appends to it and any thread reads it. The file format is Kafka's:
 ///
 ///     relativeOffset int32 | position int32
 public final class OffsetIndex {
@@ -13,7 +13,8 @@ public final class OffsetIndex {
 
     private final long baseOffset;
 
-    /// relativeOffset in the upper half, position in the lower. Written before `count` covers it.
+    /// The relative offset in the upper 32 bits and the position in the lower. An entry is written before `count`
+    /// includes it.
     private volatile long[] entries;
 
     private volatile int count;
@@ -43,7 +44,7 @@ public final class OffsetIndex {
         count = at + 1;
     }
 
-    /// Position of a batch at or before the one that contains `offset`; 0 when no entry is that low.
+    /// The position of a batch at or before the one that contains `offset`, or 0 if no entry is that low.
     public int floorPosition(long offset) {
         int size = count;
         long[] snapshot = entries;
@@ -58,7 +59,7 @@ public final class OffsetIndex {
         return low == 0 ? 0 : (int) snapshot[low - 1];
     }
 
-    /// The greatest indexed position not above `position`; 0 when there is none.
+    /// The greatest indexed position that is not above `position`, or 0 if there is none.
     public int floorOfPosition(int position) {
         int size = count;
         long[] snapshot = entries;
@@ -76,7 +77,6 @@ public final class OffsetIndex {
         for (int i = 0; i < entryCount; i++) target.putLong(entries[i]);
     }
 
-    /// Reads `entryCount` entries.
     static OffsetIndex read(long baseOffset, ByteBuffer source, int entryCount) {
         long[] entries = new long[entryCount];
         for (int i = 0; i < entryCount; i++) entries[i] = source.getLong();

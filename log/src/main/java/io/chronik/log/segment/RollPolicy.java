@@ -4,11 +4,12 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.config.LogSettings;
 import java.nio.ByteBuffer;
 
-/// When the last segment takes no more batches: its size, its age, its index, or offsets that it cannot express.
+/// Decides when the active segment is rolled: when it is too large or too old, its index is full, or a relative
+/// offset would overflow.
 public final class RollPolicy {
     private RollPolicy() {}
 
-    /// Before these whole batches, which have their offsets.
+    /// Whether to roll before appending `batches`, which are complete and have their offsets.
     public static boolean rollsBefore(Segment segment, LogSettings settings, ByteBuffer batches, long nowMs) {
         int last = BatchHeader.lastBatch(batches);
         boolean tooFar = BatchHeader.lastOffset(batches, last) - segment.baseOffset() > Integer.MAX_VALUE;
@@ -19,7 +20,7 @@ public final class RollPolicy {
                         segment, settings, segment.bornByTimestamp() ? BatchHeader.maxTimestamp(batches, last) : nowMs);
     }
 
-    /// Without an append: by the clock alone.
+    /// Whether to roll by age alone, without an append.
     public static boolean rollsByAge(Segment segment, LogSettings settings, long nowMs) {
         return !segment.isEmpty() && isOld(segment, settings, nowMs);
     }
@@ -28,14 +29,14 @@ public final class RollPolicy {
         long jitter = settings.segment().jitterMs() <= 0
                 ? 0
                 : jitter(segment, settings.segment().jitterMs());
-        // What must be compacted in time must be sealed in time.
+        // Only sealed segments are compacted, so max.compaction.lag.ms also limits a segment's age.
         long maxAgeMs = settings.compaction().enabled()
                 ? Math.min(settings.segment().ms(), settings.compaction().maxLagMs())
                 : settings.segment().ms();
         return nowMs - segment.bornMs() > maxAgeMs - jitter;
     }
 
-    /// The same for one segment each time, different between segments and partitions.
+    /// Constant for one segment, but different between segments and partitions.
     private static long jitter(Segment segment, long maxMs) {
         int hash = 31 * segment.file().path().hashCode() + Long.hashCode(segment.baseOffset());
         return Math.floorMod(hash * 0x9E3779B97F4A7C15L, maxMs);

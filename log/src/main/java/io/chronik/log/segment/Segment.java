@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// One file of a log, `<base offset>.log`, and what is known about its content. Only the last segment of a log
-/// grows, and only by the log's owner; a sealed one never changes. Other threads see it through a published
-/// [LogState], which carries the end of the last segment itself.
+/// One file of a log, `<base offset>.log`, and what is known about its content. Only the active segment grows, and
+/// only on the log's lane. A sealed segment never changes. Other threads reach a segment through a published
+/// `LogState`, which has its own copy of the active segment's end.
 public final class Segment implements SegmentInfo {
     private final long baseOffset;
     private final SegmentFile file;
@@ -20,15 +20,15 @@ public final class Segment implements SegmentInfo {
     private long firstTimestamp = RecordBatch.NO_TIMESTAMP;
     private long maxTimestamp = RecordBatch.NO_TIMESTAMP;
 
-    /// Last offset of the first batch that reached maxTimestamp.
+    /// The last offset of the first batch that has `maxTimestamp`.
     private long maxTimestampOffset;
 
-    /// When its newest batch without a timestamp was appended, or a later time; -1 when it has none.
+    /// An upper bound on when the newest batch without a timestamp was appended, or -1 if there is no such batch.
     private long untimedMs = -1;
 
     private int bytesSinceIndexed;
 
-    /// In memory while the segment grows; afterwards [IndexCache] finds it.
+    /// The index of an active segment. Null once the segment is sealed; [SegmentIndexes] then finds it.
     private volatile @Nullable SegmentIndex index;
 
     private volatile SegmentIndex.@Nullable Seal indexSeal;
@@ -38,15 +38,15 @@ public final class Segment implements SegmentInfo {
 
     private volatile boolean deleted;
 
-    /// So many bytes were synced in the file itself.
+    /// How many bytes are fsynced in the file itself, as opposed to the commit journal.
     private volatile int fileSyncedTo;
 
-    /// So many bytes were taken from a checkpoint unseen: reads verify them once.
-    private int believedBytes;
+    /// How many bytes recovery accepted from a checkpoint without reading them. The first read verifies them.
+    private int trustedBytes;
 
     private @Nullable VerifiedParts verified;
 
-    /// What a checkpoint tells about a segment up to some batch boundary.
+    /// What a checkpoint stores about a segment, up to some batch boundary.
     public record Metadata(
             long baseOffset,
             int sizeBytes,
@@ -58,7 +58,7 @@ public final class Segment implements SegmentInfo {
             long untimedMs,
             SegmentIndex.Seal index) {}
 
-    /// An empty one.
+    /// An empty segment.
     public Segment(long baseOffset, SegmentFile file, long createdMs) {
         this.baseOffset = baseOffset;
         this.file = file;
@@ -67,19 +67,19 @@ public final class Segment implements SegmentInfo {
         this.maxTimestampOffset = baseOffset;
     }
 
-    /// One that was there before, as far as `facts` go.
-    public static Segment of(Metadata facts, SegmentFile file) {
-        Segment segment = new Segment(facts.baseOffset, file, facts.createdMs);
-        segment.sizeBytes = facts.sizeBytes;
-        segment.nextOffset = facts.nextOffset;
-        segment.firstTimestamp = facts.firstTimestamp;
-        segment.maxTimestamp = facts.maxTimestamp;
-        segment.maxTimestampOffset = facts.maxTimestampOffset;
-        segment.untimedMs = facts.untimedMs;
-        segment.indexSeal = facts.index;
+    /// An existing segment, as far as `metadata` describes it.
+    public static Segment of(Metadata metadata, SegmentFile file) {
+        Segment segment = new Segment(metadata.baseOffset, file, metadata.createdMs);
+        segment.sizeBytes = metadata.sizeBytes;
+        segment.nextOffset = metadata.nextOffset;
+        segment.firstTimestamp = metadata.firstTimestamp;
+        segment.maxTimestamp = metadata.maxTimestamp;
+        segment.maxTimestampOffset = metadata.maxTimestampOffset;
+        segment.untimedMs = metadata.untimedMs;
+        segment.indexSeal = metadata.index;
         segment.nameDurable = true;
-        segment.fileSyncedTo = facts.sizeBytes;
-        segment.believedBytes = facts.sizeBytes;
+        segment.fileSyncedTo = metadata.sizeBytes;
+        segment.trustedBytes = metadata.sizeBytes;
         segment.verified = new VerifiedParts();
         return segment;
     }
@@ -128,7 +128,7 @@ public final class Segment implements SegmentInfo {
         untimedMs = Math.max(untimedMs, timeMs);
     }
 
-    /// When its age began: the timestamp of its first batch, or its creation when that has none.
+    /// The time from which the segment's age is measured: its first batch's timestamp, or else its creation time.
     public long bornMs() {
         return firstTimestamp >= 0 ? firstTimestamp : createdMs;
     }
@@ -149,13 +149,13 @@ public final class Segment implements SegmentInfo {
         return indexSeal;
     }
 
-    /// Whether a transaction was aborted in it. Any thread.
+    /// False only if the segment is known to contain no abort marker. Any thread.
     public boolean hasAborted() {
         SegmentIndex.Seal seal = indexSeal;
         return seal == null || seal.abortedEntries() > 0;
     }
 
-    /// Makes it grow: `known` are the entries of what it holds already.
+    /// Makes the segment active. `known` is the index of its current content.
     public void open(SegmentIndex known) {
         index = known;
         indexSeal = null;
@@ -165,7 +165,8 @@ public final class Segment implements SegmentInfo {
         return index != null;
     }
 
-    /// Counts the batch at `at` of `buffer`, which is at `position` of the file now.
+    /// Updates the size, timestamps and index for the batch at `at` of `buffer`, which is at `position` in the
+    /// file.
     public void onAppended(ByteBuffer buffer, int at, int position, int indexIntervalBytes) {
         long lastOffset = BatchHeader.lastOffset(buffer, at);
         long timestamp = BatchHeader.maxTimestamp(buffer, at);
@@ -190,14 +191,14 @@ public final class Segment implements SegmentInfo {
         nextOffset = lastOffset + 1;
     }
 
-    /// The same for one that was written behind the last.
+    /// Like [#onAppended], for a batch that has just been written at the end of the file.
     public void onWritten(ByteBuffer buffer, int at, int indexIntervalBytes, long nowMs) {
         file.addRecent((int) (BatchHeader.baseOffset(buffer, at) - baseOffset), sizeBytes);
         onAppended(buffer, at, sizeBytes, indexIntervalBytes);
         if (BatchHeader.maxTimestamp(buffer, at) < 0) onUntimed(nowMs);
     }
 
-    /// No more appends. Returns the complete index, for its files and the cache.
+    /// Ends appends, and returns the complete index for the caller to write and cache.
     public SegmentIndex seal() {
         SegmentIndex complete = index;
         if (complete == null) throw new IllegalStateException("sealed twice: " + baseOffset);
@@ -207,18 +208,18 @@ public final class Segment implements SegmentInfo {
         return complete;
     }
 
-    /// The files of a sealed segment's index hold this now. Any thread.
+    /// The index files of this sealed segment were rebuilt and now match `seal`. Any thread.
     void onIndexRebuilt(SegmentIndex.Seal seal) {
         if (!isOpen()) indexSeal = seal;
     }
 
-    /// Bytes that are not batches, up to `position`: damage at the end of a segment that is sealed next.
+    /// Extends the segment over damaged bytes at its end, up to `position`. It must be sealed next.
     public void skipTo(int position, long offset) {
         sizeBytes = position;
         nextOffset = offset;
     }
 
-    public Metadata facts() {
+    public Metadata metadata() {
         SegmentIndex growing = index;
         SegmentIndex.Seal seal = growing == null ? indexSeal : growing.seal();
         if (seal == null) throw new IllegalStateException("no index: " + baseOffset);
@@ -234,15 +235,15 @@ public final class Segment implements SegmentInfo {
                 seal);
     }
 
-    /// Whether [from, to) has bytes that nobody in this process has looked at.
+    /// Whether [from, to) includes bytes that this process has not verified yet.
     public boolean isUnverified(int from, int to) {
         VerifiedParts parts = verified;
-        return parts != null && from < believedBytes && !parts.covers(from, Math.min(to, believedBytes));
+        return parts != null && from < trustedBytes && !parts.covers(from, Math.min(to, trustedBytes));
     }
 
     public void onVerified(int from, int to) {
         VerifiedParts parts = verified;
-        if (parts != null) parts.add(from, to, believedBytes);
+        if (parts != null) parts.add(from, to, trustedBytes);
     }
 
     public boolean isNameDurable() {
@@ -253,7 +254,7 @@ public final class Segment implements SegmentInfo {
         nameDurable = true;
     }
 
-    /// Any thread that has synced the file.
+    /// Called by whichever thread has fsynced the file.
     public void onFileSynced(int to) {
         fileSyncedTo = to;
     }

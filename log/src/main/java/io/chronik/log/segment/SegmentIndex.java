@@ -3,11 +3,10 @@ package io.chronik.log.segment;
 import io.chronik.log.batch.BatchHeader;
 import java.nio.ByteBuffer;
 
-/// The two sparse indexes of one segment and that of its aborted transactions, and their files: `<base>.index`,
-/// `<base>.timeindex` and `<base>.txnindex`. All can be
-/// rebuilt from the segment; a [Seal] kept elsewhere tells whether a file is what was written.
+/// The offset index, time index and transaction index of one segment. All three can be rebuilt from the segment. A
+/// [Seal] in the checkpoint shows whether their files are intact.
 public record SegmentIndex(OffsetIndex offsets, TimeIndex times, AbortedIndex aborted) {
-    /// How many entries the files hold, and their CRC-32C.
+    /// The entry count and CRC-32C of each index file.
     public record Seal(
             int offsetEntries, int offsetCrc, int timeEntries, int timeCrc, int abortedEntries, int abortedCrc) {}
 
@@ -19,7 +18,7 @@ public record SegmentIndex(OffsetIndex offsets, TimeIndex times, AbortedIndex ab
         return (long) offsets.sizeBytes() + times.sizeBytes() + aborted.sizeBytes();
     }
 
-    /// A seal of what is indexed now.
+    /// The seal of the current entries.
     Seal seal() {
         int offsetEntries = offsets.count();
         int timeEntries = times.count();

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the index of any segment of one log: the growing one has it, others come from the cache, from their files,
-/// or are rebuilt from the segment. Any thread.
+/// Finds the index of any segment of one log. The active segment holds its own. The others come from the cache or
+/// from their files, or are rebuilt from the segment. Thread-safe.
 public final class SegmentIndexes {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentIndexes.class);
 
@@ -73,11 +73,11 @@ public final class SegmentIndexes {
             LOG.atWarn()
                     .addKeyValue("segment", segment.file().path())
                     .setCause(e)
-                    .log("index not written");
+                    .log("could not write an index; it is rebuilt when needed");
         }
     }
 
-    /// From the headers of the batches before `end`.
+    /// Builds an index from the headers of the batches before position `end`.
     SegmentIndex rebuild(Segment segment, int end) throws IOException {
         Segment copy = new Segment(segment.baseOffset(), segment.file(), 0);
         SegmentIndex index = new SegmentIndex(segment.baseOffset());
@@ -87,7 +87,7 @@ public final class SegmentIndexes {
         return index;
     }
 
-    /// Counts the batches of `source` before `end` in `target`, an empty segment over the same file.
+    /// Applies the batches of `source` before position `end` to `target`, an empty segment over the same file.
     public void replay(Segment source, Segment target, int end) throws IOException {
         try (SegmentReader reader = new SegmentReader(source, end, damage.ranges())) {
             int position = reader.behindDamage(0);

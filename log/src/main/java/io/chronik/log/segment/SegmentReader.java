@@ -8,12 +8,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds batch boundaries in one segment by hopping from header to header, from a place that an index gave. Opened
-/// for one read, on any thread.
+/// Finds batch boundaries in one segment by skipping from header to header, starting at a position from an index.
+/// An instance serves one read, on any thread.
 public final class SegmentReader implements AutoCloseable {
     private static final int WINDOW_BYTES = 4096;
 
-    /// The window that no reader of this thread uses now: one read may open a second reader to rebuild an index.
+    /// This thread's unused buffer. A reader takes it out, because one read may open a second reader to rebuild an
+    /// index.
     private static final ThreadLocal<@Nullable ByteBuffer> SPARE_WINDOW = new ThreadLocal<>();
 
     private final Segment segment;
@@ -23,7 +24,7 @@ public final class SegmentReader implements AutoCloseable {
     private final ByteBuffer window;
     private int windowAt;
 
-    /// Batches before `end` are whole.
+    /// `end` must be a batch boundary.
     public SegmentReader(Segment segment, int end, List<DamagedRange> damage) throws IOException {
         this.segment = segment;
         this.file = segment.file().acquire();
@@ -39,8 +40,8 @@ public final class SegmentReader implements AutoCloseable {
         return file;
     }
 
-    /// Position of the first batch at or after position `from` whose last offset is at or above `offset`; the end
-    /// when there is none.
+    /// The position of the first batch at or after position `from` whose last offset is at least `offset`, or the
+    /// end if there is none.
     public int find(long offset, int from) throws IOException {
         int position = behindDamage(from);
         while (position < end) {
@@ -51,7 +52,7 @@ public final class SegmentReader implements AutoCloseable {
         return end;
     }
 
-    /// The last batch boundary at or below `limit`, beginning at the boundary `from`.
+    /// The last batch boundary at or below `limit`, searching from the boundary `from`.
     public int lastBoundary(int from, int limit) throws IOException {
         int position = from;
         while (position < end) {
@@ -80,7 +81,7 @@ public final class SegmentReader implements AutoCloseable {
         return position;
     }
 
-    /// Where the header at `position` is in the window.
+    /// Loads the header at `position` and returns its index in the window.
     private int header(int position) throws IOException {
         boolean outside = position < windowAt || position + BatchHeader.SIZE > windowAt + window.limit();
         if (outside || isMarkerCutOff(position - windowAt)) {
@@ -99,12 +100,12 @@ public final class SegmentReader implements AutoCloseable {
         return at;
     }
 
-    /// The end of a transaction is shown as a whole: what it says is behind its header.
+    /// A transaction marker must be loaded completely, because its content follows the header.
     private boolean isMarkerCutOff(int at) {
         return EndMarker.isAt(window, at) && at + BatchHeader.sizeBytes(window, at) > window.limit();
     }
 
-    /// The window, after one of the methods above has looked at `position`.
+    /// The buffer that [#at] refers to.
     public ByteBuffer window() {
         return window;
     }
@@ -113,7 +114,7 @@ public final class SegmentReader implements AutoCloseable {
         return header(position);
     }
 
-    /// Ends the reading; the file stays acquired, for the caller to release.
+    /// Ends the read but keeps the file acquired. The caller must release it.
     public DiskFile detachFile() {
         SPARE_WINDOW.set(window);
         return file;

@@ -4,8 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// The largest timestamp of a segment up to some batches, sparse: (timestamp, last offset of the first batch that
-/// reached it), both ascending. Grown by the segment's owner, read by any thread. On disk, as Kafka has it:
+/// The sparse time index (`.timeindex`) of one segment. It maps the largest timestamp so far to the last offset of
+/// the first batch that has it, and both are ascending. The log's lane appends to it and any thread reads it. The
+/// file format is Kafka's:
 ///
 ///     timestamp int64 | relativeOffset int32
 public final class TimeIndex {
@@ -62,8 +63,8 @@ public final class TimeIndex {
         count = at + 1;
     }
 
-    /// An offset such that no record before its batch is at or after `timestamp`; the base offset when nothing is
-    /// known.
+    /// An offset such that all records before its batch are older than `timestamp`. The base offset if no entry
+    /// applies.
     public long floorOffset(long timestamp) {
         int size = count;
         Entries snapshot = entries;

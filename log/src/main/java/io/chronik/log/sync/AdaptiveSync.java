@@ -6,14 +6,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// One file by itself, several by one call for the whole file system where there is one; see [SyncfsPolicy].
+/// Makes a group commit durable with one fsync per file, or with a single `syncfs` where that is available and
+/// [SyncfsPolicy] expects it to be faster. Runs on the syncer thread.
 public final class AdaptiveSync implements SyncStrategy {
     private final Disk disk;
     private final Path directory;
     private final ParallelSync each;
-    private final SyncfsPolicy choice = new SyncfsPolicy();
+    private final SyncfsPolicy policy = new SyncfsPolicy();
 
-    /// Asked for with the first round that could use it: linking takes some tens of milliseconds.
+    /// Looked up by the first group commit that could use it, because linking the native call takes tens of
+    /// milliseconds.
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private Optional<Disk.FileSystemSync> fileSystem = Optional.empty();
 
@@ -29,14 +31,14 @@ public final class AdaptiveSync implements SyncStrategy {
     public void sync(List<SyncTask> tasks) throws IOException {
         long bytes = 0;
         for (SyncTask task : tasks) bytes += task.bytes();
-        boolean together = choice.together(tasks.size()) && fileSystem().isPresent();
+        boolean together = policy.together(tasks.size()) && fileSystem().isPresent();
         long beginNs = System.nanoTime();
         if (together) {
             syncTogether(fileSystem().get(), tasks);
-            choice.onTogether(tasks.size(), bytes, System.nanoTime() - beginNs);
+            policy.onTogether(tasks.size(), bytes, System.nanoTime() - beginNs);
         } else {
             each.sync(tasks);
-            choice.onEach(tasks.size(), bytes, System.nanoTime() - beginNs);
+            policy.onEach(tasks.size(), bytes, System.nanoTime() - beginNs);
         }
     }
 

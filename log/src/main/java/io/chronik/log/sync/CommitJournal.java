@@ -17,25 +17,43 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes small appends of many logs durable with one write of one file, `<data>/commit-journal`. The logs' own files
-/// have them already, in memory; they are synced later, many rounds at once. A crash in between
-/// is mended by [JournalReplay], before any log is opened. See ADR 0019.
+/// Makes small appends to many logs durable with one write and one fsync of a single file, `<data>/commit-journal`
+/// (ADR 0019). The bytes have already been written to the segment files, but not fsynced. Those files are fsynced
+/// later, once for many group commits. After a crash in between, [JournalReplay] copies the bytes into the segment
+/// files again before any log is opened.
 ///
-/// The file is two halves, written from their beginning to their end in turn, over zeros or old rounds, so that a
-/// write changes nothing but blocks that are there. A half is written again when the files that its rounds were about
-/// are synced.
+/// ## Layout
 ///
-/// What was journaled may be replayed until its files are synced and another round says so, or until the next *reset*.
-/// So whoever cuts, replaces or gives away a log's files calls [#forget] before. The monitor guards everything; the
-/// syncer holds it while it writes a round.
+/// The file is preallocated with zeros and has two halves. Each group commit appends one [JournalRecord] to the
+/// active half, so a write never changes the file's size or block allocation. When the active half is full, or two
+/// seconds after its first record, the halves switch and a background thread fsyncs the segment files that the old
+/// half covers.
+///
+/// ## Invariants
+///
+/// - A half is overwritten only after all segment files that it covers are fsynced. If that is still in progress
+///   when the active half fills up, the syncer thread waits.
+/// - Those segment files stay open until they are fsynced, because Linux reports a failed write-back reliably only
+///   to a descriptor that was open at the time.
+/// - A record may be replayed until a later record declares it unnecessary (`neededFrom`). Replaying it over a
+///   truncated or replaced file would bring old bytes back. A log must therefore call [#forget] before it
+///   truncates, replaces or closes its files. That fsyncs the covered files and writes a *reset*: an empty record
+///   after which nothing older is replayed.
+/// - A failed write or fsync sets the directory's shared `failure`, and no group commit is journaled after that.
+///
+/// ## Threads
+///
+/// The monitor guards all state. The syncer thread holds it while it writes a record, and a partition's lane holds
+/// it during [#forget]. The background thread fsyncs the inactive half's files without it; while `syncing` is set,
+/// nobody changes that half.
 public final class CommitJournal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommitJournal.class);
     public static final String FILE = "commit-journal";
 
-    /// A larger round is made durable without the journal: its bytes would be written twice for little.
-    static final int MAX_ROUND_BYTES = 4 << 20;
+    /// A larger group commit bypasses the journal, because writing its bytes twice would cost more than it saves.
+    static final int MAX_RECORD_BYTES = 4 << 20;
 
-    /// So long after its first round the files of a half are synced, also when it is not full.
+    /// The halves switch this long after the active half's first record, even if it is not full.
     private static final long MAX_AGE_MS = 2_000;
 
     private static final int ZEROS_BYTES = 1 << 20;
@@ -43,7 +61,7 @@ public final class CommitJournal implements AutoCloseable {
     private final Disk disk;
     private final Path dataDir;
     private final int halfBytes;
-    /// Where what takes time is done: making the file, syncing the files of a half.
+    /// Runs the slow work: creating the file, and fsyncing the segment files of a half.
     private final BackgroundExecutor background;
 
     private final LongSupplier sessionIds;
@@ -52,17 +70,17 @@ public final class CommitJournal implements AutoCloseable {
     private final SegmentSync segmentSync;
     private final JournalHalf[] halves = {new JournalHalf(), new JournalHalf()};
 
-    private State state = State.NOT_MADE;
+    private State state = State.NOT_CREATED;
     private @Nullable DiskFile file;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-    /// Which half is being written.
+    /// The index of the half that is being written.
     private int active;
 
-    /// How often that has changed.
+    /// How often the halves have switched.
     private long turn;
 
-    /// The files of the other half are being synced.
+    /// Whether the segment files of the inactive half are being fsynced.
     private boolean syncing;
 
     private long session;
@@ -70,15 +88,16 @@ public final class CommitJournal implements AutoCloseable {
     private long resets;
 
     private enum State {
-        NOT_MADE,
-        BEING_MADE,
+        NOT_CREATED,
+        BEING_CREATED,
         READY,
-        /// Closed, or not wanted, or there is no room for it on the disk.
+        /// The journal is closed or disabled, or its file could not be created.
         NONE
     }
 
-    /// Each half has `halfBytes`; 0: there is no journal. `sessionIds` gives numbers that no other start has had.
-    /// `failure` and `onSyncFailed` are those of [LogServices].
+    /// A `halfBytes` of 0 disables the journal. `sessionIds` returns numbers that no other process start has used.
+    /// `failure` holds the directory's first fsync failure, and `onSyncFailed` is told of failures on the
+    /// background thread.
     public CommitJournal(
             Disk disk,
             Path dataDir,
@@ -98,18 +117,19 @@ public final class CommitJournal implements AutoCloseable {
         if (halfBytes == 0) state = State.NONE;
     }
 
-    // ---- Making it ----
+    // ---- Creating and opening ----
 
-    /// What a process before this one has journaled is durable in the logs' files: it is never to be replayed again.
+    /// Writes a reset after replay has made the previous process's records durable, so that they are never replayed
+    /// again.
     public synchronized void forgetReplayed(long lastSequence) throws IOException {
         if (disk.exists(path())) open(lastSequence);
     }
 
-    /// Whether rounds can be written. Who asks first has the file made meanwhile.
+    /// Whether records can be written. The first call starts creating the file in the background.
     public synchronized boolean isReady() {
-        if (state == State.NOT_MADE) {
-            state = State.BEING_MADE;
-            background.execute(this::make);
+        if (state == State.NOT_CREATED) {
+            state = State.BEING_CREATED;
+            background.execute(this::create);
         }
         return state == State.READY;
     }
@@ -118,16 +138,19 @@ public final class CommitJournal implements AutoCloseable {
         return dataDir.resolve(FILE);
     }
 
-    private void make() {
+    private void create() {
         try {
             boolean found = disk.exists(path());
             if (!found) writeZeros();
             long lastSequence = found ? JournalReplay.lastSequence(disk, path()) : 0;
             synchronized (this) {
-                if (state == State.BEING_MADE) open(lastSequence);
+                if (state == State.BEING_CREATED) open(lastSequence);
             }
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("directory", dataDir).setCause(e).log("no commit journal");
+            LOG.atWarn()
+                    .addKeyValue("directory", dataDir)
+                    .setCause(e)
+                    .log("could not create the commit journal; segment files are fsynced directly");
             synchronized (this) {
                 state = State.NONE;
             }
@@ -152,7 +175,7 @@ public final class CommitJournal implements AutoCloseable {
         disk.syncDirectory(dataDir);
     }
 
-    /// Goes on behind what the file holds, with a reset. A file of another size is forgotten and goes.
+    /// Opens the file and writes a reset with the next sequence number. A file of the wrong size is then deleted.
     private void open(long lastSequence) throws IOException {
         nextSequence = lastSequence + 1;
         session = sessionIds.getAsLong();
@@ -164,20 +187,20 @@ public final class CommitJournal implements AutoCloseable {
         closeFile();
         disk.delete(path());
         disk.syncDirectory(dataDir);
-        state = halfBytes == 0 ? State.NONE : State.NOT_MADE;
+        state = halfBytes == 0 ? State.NONE : State.NOT_CREATED;
     }
 
-    // ---- Rounds ----
+    // ---- Group commits ----
 
-    /// Makes durable what it can of `tasks`; returns the others.
+    /// Journals the tasks that can be journaled and returns the others, which the caller must fsync.
     public synchronized List<SyncTask> sync(List<SyncTask> tasks) throws IOException {
         long bytes = 0;
         for (SyncTask task : tasks) bytes += task.bytes();
         long size = JournalRecord.sizeBytes(tasks.size(), bytes);
-        if (size > MAX_ROUND_BYTES || tasks.size() > JournalHalf.MAX_SEGMENTS || !makeRoom((int) size, tasks))
+        if (size > MAX_RECORD_BYTES || tasks.size() > JournalHalf.MAX_SEGMENTS || !makeRoom((int) size, tasks))
             return tasks;
-        // Not when the file is opened: a start after a crash would wait for it.
-        if (size > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_ROUND_BYTES);
+        // Allocated here rather than in open(), where it would delay a restart after a crash.
+        if (size > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_RECORD_BYTES);
         List<SyncTask> others = new ArrayList<>();
         List<SyncTask> taken = new ArrayList<>(tasks.size());
         List<JournalPart> parts = new ArrayList<>(tasks.size());
@@ -192,7 +215,7 @@ public final class CommitJournal implements AutoCloseable {
         }
         if (parts.isEmpty()) return others;
         try {
-            writeRound(parts);
+            writeRecord(parts);
         } catch (IOException | RuntimeException e) {
             failure.compareAndSet(null, e);
             throw e;
@@ -201,18 +224,19 @@ public final class CommitJournal implements AutoCloseable {
         return others;
     }
 
-    /// For a round of so many bytes. May wait, and the monitor is free meanwhile. False when there is no journal.
+    /// Switches halves if a record of `size` bytes does not fit. May wait, releasing the monitor. Returns false if
+    /// the journal cannot take the record.
     private boolean makeRoom(int size, List<SyncTask> tasks) throws IOException {
         JournalHalf half = halves[active];
         boolean full = half.usedBytes + size > halfBytes || !half.canKeepOpen(tasks);
         if (full && state == State.READY) {
             awaitSyncing();
-            if (state == State.READY && half == halves[active]) change();
+            if (state == State.READY && half == halves[active]) switchHalves();
         }
         return state == State.READY && size <= halfBytes;
     }
 
-    /// False when the segment was deleted meanwhile.
+    /// Keeps the part's segment file open until it is fsynced. Returns false if the segment has been deleted.
     private boolean keepOpen(JournalPart part) throws IOException {
         JournalHalf half = halves[active];
         if (half.unsynced.containsKey(part.segment())) return true;
@@ -222,14 +246,14 @@ public final class CommitJournal implements AutoCloseable {
             if (!part.segment().isDeleted()) throw e;
             return false;
         }
-        if (half.unsynced.isEmpty()) changeWhenOld(turn);
+        if (half.unsynced.isEmpty()) switchWhenOld(turn);
         half.unsynced.put(part.segment(), part.from());
         return true;
     }
 
-    private void writeRound(List<JournalPart> parts) throws IOException {
+    private void writeRecord(List<JournalPart> parts) throws IOException {
         Throwable earlier = failure.get();
-        if (earlier != null) throw new IOException("an earlier sync of this directory failed", earlier);
+        if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
         JournalRecord.begin(buffer, session, nextSequence, neededFrom(), parts.size());
         for (JournalPart part : parts) JournalRecord.add(buffer, part);
         for (JournalPart part : parts) part.segment().file().readUnsynced(part.from(), part.to(), buffer);
@@ -259,18 +283,18 @@ public final class CommitJournal implements AutoCloseable {
 
     // ---- Halves ----
 
-    private void changeWhenOld(long sinceTurn) {
+    private void switchWhenOld(long sinceTurn) {
         background.after(MAX_AGE_MS, () -> {
             synchronized (this) {
                 if (turn != sinceTurn || state != State.READY) return;
-                if (syncing) changeWhenOld(sinceTurn);
-                else change();
+                if (syncing) switchWhenOld(sinceTurn);
+                else switchHalves();
             }
         });
     }
 
-    /// The other half is written from now on, and the files of this one are synced.
-    private void change() {
+    /// Switches to the other half, and fsyncs the segment files of this one in the background.
+    private void switchHalves() {
         JournalHalf full = halves[active];
         turn();
         syncing = true;
@@ -308,13 +332,14 @@ public final class CommitJournal implements AutoCloseable {
             throw new IOException("interrupted", e);
         }
         Throwable earlier = failure.get();
-        if (earlier != null) throw new IOException("an earlier sync of this directory failed", earlier);
+        if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
     }
 
     // ---- Resets ----
 
-    /// The log that `mark` belongs to is about to be cut, or to lose or change files: none of its bytes that were
-    /// journaled is ever replayed after this returns. Blocks on the disk when there are some.
+    /// Guarantees that nothing journaled so far for the log of `mark` is ever replayed. Call before that log
+    /// truncates, replaces or closes its files. Blocks on the disk if the log has been journaled since the last
+    /// reset.
     public synchronized void forget(DurableMark mark) throws IOException {
         if (state != State.READY || !mark.isJournaledAfter(resets)) return;
         reset();
@@ -342,7 +367,8 @@ public final class CommitJournal implements AutoCloseable {
         resets++;
     }
 
-    /// After the logs were closed: their files have everything. When that fails `failure` is set.
+    /// Call after all logs are closed. Fsyncs the covered segment files and writes a reset. Sets `failure` if that
+    /// fails.
     @Override
     public void close() {
         synchronized (this) {
@@ -351,7 +377,10 @@ public final class CommitJournal implements AutoCloseable {
                 closeFile();
             } catch (IOException e) {
                 failure.compareAndSet(null, e);
-                LOG.atError().addKeyValue("directory", dataDir).setCause(e).log("commit journal not closed");
+                LOG.atError()
+                        .addKeyValue("directory", dataDir)
+                        .setCause(e)
+                        .log("could not close the commit journal; the next start replays it");
             }
             state = State.NONE;
         }

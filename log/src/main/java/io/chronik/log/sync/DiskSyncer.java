@@ -1,32 +1,32 @@
 package io.chronik.log.sync;
 
-/// Makes appends durable, for all partitions of a log directory: takes every dirty client, syncs them in one round,
-/// and tells each owner. While a round runs the next group gathers: no timers, no tuning knob.
-/// A failed sync is final: see [Listener#onSyncFailed].
+/// Group commit: makes the appends of all partitions in a data directory durable. It takes every client that has
+/// requested a sync, syncs them together, and notifies each one. The next group forms while the current one is
+/// being synced, so there is no timer and nothing to tune. A failed fsync is fatal; see [Listener#onSyncFailed].
 public interface DiskSyncer extends AutoCloseable {
-    /// Asks that everything `client`'s log has written by now becomes durable. Any thread, never blocks; asking
-    /// again before a round has taken the client is free.
+    /// Requests that everything `client`'s log has written so far becomes durable. Any thread; never blocks. A
+    /// repeated request before the next group commit starts has no effect.
     void requestSync(Client client);
 
-    /// Finishes the rounds that were asked for, then stops its threads. Idempotent.
+    /// Completes the requested syncs and stops the threads. Idempotent.
     @Override
     void close();
 
     /// A partition replica, as the syncer sees it.
     interface Client {
-        /// Called on a syncer thread when the round begins.
+        /// Called on a syncer thread when the group commit starts.
         SyncTask syncTask();
 
-        /// Called on a syncer thread when the task is durable: post an event to the owner's lane.
+        /// Called on a syncer thread when the task is durable. Should post an event to the partition's lane.
         void onSynced(SyncTask task);
     }
 
-    /// What the process does about it.
+    /// Receives the outcome of group commits.
     interface Listener {
-        /// A sync failed. Nothing of its round is or will be acknowledged; the process stops.
+        /// An fsync failed. Nothing in its group commit is or will be acknowledged, and the process must stop.
         void onSyncFailed(Throwable cause);
 
-        /// After each round, for metrics: how many partitions and bytes shared it, and how long it took.
+        /// For metrics: how many partitions and bytes a group commit had, and how long it took.
         default void onGroupCommit(int clients, long bytes, long durationNs) {}
     }
 }

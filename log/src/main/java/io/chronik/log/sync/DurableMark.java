@@ -1,20 +1,20 @@
 package io.chronik.log.sync;
 
-/// How far a log is durable, in its own files or in the [CommitJournal], as those know who made it so; the log's owner
-/// hears of it later. Any thread.
+/// How far a log is durable, in its segment files or in the [CommitJournal]. The syncer updates it immediately,
+/// whereas the log's lane learns of a sync later, so the next group commit can start from here. Thread-safe.
 public final class DurableMark {
     private static final long NEVER = -1;
 
     private volatile Position reached;
 
-    /// The log's own: what was reached before a truncation is void.
+    /// The log's current truncation generation. A position from an earlier generation is invalid.
     private volatile long generation;
 
-    /// Guarded by the journal: after how many of its resets the log was last written to it.
+    /// The journal's reset count when this log was last journaled. Guarded by the journal's monitor.
     private long journaledAfter = NEVER;
 
-    /// Everything up to `position` of the segment at `segmentBase`, and all segments before it. `writtenBytes` is what
-    /// the log had written in its life by then.
+    /// A byte position in the segment that starts at `segmentBase`; it includes all earlier segments.
+    /// `writtenBytes` is how much the log had written since it was opened.
     public record Position(long generation, long segmentBase, int position, long writtenBytes) {}
 
     public DurableMark(Position recovered) {
@@ -22,7 +22,7 @@ public final class DurableMark {
         generation = recovered.generation;
     }
 
-    /// Durable are all bytes that the log had written by `further`; an older one changes nothing.
+    /// Everything up to `further` is durable. An older position is ignored.
     public synchronized void advance(Position further) {
         if (further.writtenBytes >= reached.writtenBytes) reached = further;
     }
@@ -35,7 +35,7 @@ public final class DurableMark {
         return generation;
     }
 
-    /// Before the files change.
+    /// Call before the files are truncated.
     public void onTruncation(long newGeneration) {
         generation = newGeneration;
     }

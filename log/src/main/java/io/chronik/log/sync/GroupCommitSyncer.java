@@ -12,32 +12,47 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The syncer of one log directory: one thread that takes everybody who asked, makes them durable in one
-/// [SyncStrategy], and tells them. Who asks while a round runs is in the next one. Clients are compared by identity,
-/// that is, they do not define `equals`. The queue holds each client at most once, so partitions bound it.
+/// The group commit loop of one data directory (ADR 0001). One thread takes all waiting clients, makes their tasks
+/// durable through a [SyncStrategy], and notifies them. Clients that request a sync meanwhile form the next group.
 ///
-/// The first failed round is the last: nothing of it or after it is reported durable.
+/// ## Invariants
+///
+/// - No request is lost. A client is removed from `waiting` *before* its task is taken, so an append is either part
+///   of that task or queues the client again.
+/// - `onSynced` is called only after the whole group is durable.
+/// - The first failure ends the loop, and neither that group nor a later one is reported as durable. An fsync is
+///   never retried: after a failure Linux marks the pages clean, so a retry would succeed although the data is
+///   lost.
+/// - The queue holds each client at most once, so the number of partitions bounds it. Clients are compared by
+///   identity and must not override `equals`.
+///
+/// ## Threads
+///
+/// [#requestSync] is called on the partitions' lanes and never blocks. Everything else runs on the syncer thread.
+/// That thread sets `parked` before it checks the queue, and a requester adds to the queue before it checks
+/// `parked`, so a wake-up cannot be missed.
 public final class GroupCommitSyncer implements DiskSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitSyncer.class);
 
-    /// Asking for [ShortTimeSlice] takes some tens of milliseconds, which no start shall wait for.
-    private static final int ROUNDS_UNTIL_BUSY = 1_000;
+    /// Requesting a [ShortTimeSlice] takes tens of milliseconds, so it is done after this many group commits and
+    /// not at startup.
+    private static final int COMMITS_UNTIL_BUSY = 1_000;
 
-    private final SyncStrategy round;
+    private final SyncStrategy strategy;
     private final Listener listener;
     private final Thread thread;
     private final Set<Client> waiting = ConcurrentHashMap.newKeySet();
     private final ConcurrentLinkedQueue<Client> queue = new ConcurrentLinkedQueue<>();
 
-    /// The thread is, or is about to be, parked: who adds work wakes it.
+    /// The thread is parked or about to park, so a requester must wake it.
     private volatile boolean parked;
 
     private volatile boolean closing;
     private volatile boolean failed;
-    private long rounds;
+    private long groupCommits;
 
-    public GroupCommitSyncer(SyncStrategy round, ThreadFactory threadFactory, Listener listener) {
-        this.round = round;
+    public GroupCommitSyncer(SyncStrategy strategy, ThreadFactory threadFactory, Listener listener) {
+        this.strategy = strategy;
         this.listener = listener;
         this.thread = threadFactory.newThread(this::run);
         thread.start();
@@ -52,7 +67,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
 
     private void run() {
         while (!failed) {
-            if (!queue.isEmpty()) runRound();
+            if (!queue.isEmpty()) commitGroup();
             else if (closing) return;
             else park();
         }
@@ -65,7 +80,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
         parked = false;
     }
 
-    private void runRound() {
+    private void commitGroup() {
         try {
             long beginNs = System.nanoTime();
             List<Client> clients = takeWaiting();
@@ -76,16 +91,17 @@ public final class GroupCommitSyncer implements DiskSyncer {
                 tasks.add(task);
                 bytes += task.bytes();
             }
-            round.sync(tasks);
+            strategy.sync(tasks);
             for (int i = 0; i < clients.size(); i++) clients.get(i).onSynced(tasks.get(i));
             listener.onGroupCommit(clients.size(), bytes, System.nanoTime() - beginNs);
-            if (++rounds == ROUNDS_UNTIL_BUSY) ShortTimeSlice.ask();
+            if (++groupCommits == COMMITS_UNTIL_BUSY) ShortTimeSlice.ask();
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
         }
     }
 
-    /// A client may ask again from the moment it is taken: what it writes from then on belongs to the next round.
+    /// A client can request another sync as soon as it is removed from `waiting`. That request joins the next
+    /// group.
     private List<Client> takeWaiting() {
         List<Client> clients = new ArrayList<>();
         for (Client client = queue.poll(); client != null; client = queue.poll()) {
@@ -97,7 +113,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
 
     private void fail(Throwable cause) {
         failed = true;
-        LOG.atError().setCause(cause).log("sync failed, nothing of this round is acknowledged");
+        LOG.atError().setCause(cause).log("fsync failed; nothing in this group commit is acknowledged");
         listener.onSyncFailed(cause);
     }
 
@@ -111,6 +127,6 @@ public final class GroupCommitSyncer implements DiskSyncer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        round.close();
+        strategy.close();
     }
 }

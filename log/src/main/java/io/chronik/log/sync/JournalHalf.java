@@ -5,18 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What one half of the [CommitJournal] holds. Guarded by that.
+/// The state of one half of the [CommitJournal]. Guarded by the journal's monitor.
 final class JournalHalf {
-    /// So many files it keeps open at most.
+    /// The most segment files that one half keeps open.
     static final int MAX_SEGMENTS = 1_000;
 
     int usedBytes;
 
-    /// Its first round that is to be replayed.
+    /// The sequence number of the first record in this half that would have to be replayed.
     long neededFrom;
 
-    /// The files that its rounds were about and that are not synced since, and up to where. They are kept open: that a
-    /// write-back has failed is told to who has the file open.
+    /// The segments that this half covers and that have not been fsynced since, each with its journaled end
+    /// position. Their files are kept open, because a failed write-back is reported to open descriptors.
     final Map<Segment, Integer> unsynced = new LinkedHashMap<>();
 
     boolean canKeepOpen(List<SyncTask> tasks) {

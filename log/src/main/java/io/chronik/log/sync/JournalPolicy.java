@@ -1,21 +1,22 @@
 package io.chronik.log.sync;
 
-/// Decides which rounds are small: those for which the [CommitJournal] is the faster way, although their bytes are
-/// written twice then. One thread.
+/// Decides whether a group commit is small enough that the [CommitJournal] is faster than fsyncing the segment
+/// files, although it writes the bytes twice. Runs on the syncer thread.
 final class JournalPolicy {
-    /// As long as so many bytes take, a write and an inode of one more log do.
+    /// Fsyncing one more file, with its inode, takes about as long as journaling this many bytes.
     private static final int BYTES_PER_LOG = 50 << 10;
 
-    /// However few the logs are: the way through the page cache takes as long as so many.
+    /// Fsyncing through the page cache takes at least as long as journaling this many bytes, however few logs there
+    /// are.
     private static final int CACHED_BYTES = 256 << 10;
 
-    /// The same for the way past it.
+    /// The same minimum for logs that use direct I/O.
     private static final int DIRECT_BYTES = 96 << 10;
 
-    /// So much has gathered meanwhile that the next round may be twice as large and still be small.
+    /// More data accumulates during a large group commit, so the limits are doubled for the next one.
     private boolean lastWasLarge;
 
-    /// Of each round in turn. `direct`: all of its logs are written past the page cache.
+    /// Call once for each group commit, in order. `direct` means that all of its logs use direct I/O.
     boolean isSmall(int logs, long bytes, boolean direct) {
         int times = lastWasLarge ? 2 : 1;
         long least = direct ? DIRECT_BYTES : (long) times * CACHED_BYTES;

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 
-/// One round in the [CommitJournal], as it is on disk: whole pages, big-endian.
+/// One group commit in the [CommitJournal], as it is stored: whole pages, big-endian.
 ///
 ///     magic 8 | session 8 | sequence 8 | bytes 4 | parts 4 | crc32c 4    the checksum is of all the other bytes
 ///     needed from 8
 ///     topic id 16 | partition 4 | segment 8 | position 4 | bytes 4       for each part
 ///     the parts' bytes, one after the other
 ///
-/// `session` is a random number of the process; `sequence` grows by one from round to round, also from process to
-/// process. `needed from` is the first round that was still to be replayed when this one was written: the files of all
-/// before it are synced, and may have been cut since. A round without parts is a reset, and the first one needed
-/// itself.
+/// `session` is a random number per process. `sequence` grows by one with each record, also across restarts.
+/// `needed from` is the first record that still had to be replayed when this one was written: the files of all
+/// earlier records are fsynced, and may have been truncated since. A record without parts is a reset, and its
+/// `needed from` is its own sequence number.
 record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes, List<Entry> entries) {
     static final int PAGE_BYTES = Disk.PAGE_BYTES;
     private static final long MAGIC = 0x6368_726f_6e4a_7232L; // "chronJr2"
@@ -34,17 +34,17 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
         entries = List.copyOf(entries);
     }
 
-    /// A part: `bytes` bytes of a segment's file from `position` on, which are at `dataAt` of the round.
+    /// One part: `bytes` bytes of a segment file from `position` on. They are stored at `dataAt` in the record.
     record Entry(Uuid topicId, int partition, long segmentBase, int position, int bytes, int dataAt) {}
 
-    /// In whole pages, of a round with so many parts that have so many bytes together.
+    /// The size of a record with `parts` parts and `bytes` bytes of data, rounded up to whole pages.
     static long sizeBytes(int parts, long bytes) {
         long size = HEADER_BYTES + (long) parts * ENTRY_BYTES + bytes;
         return (size + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
     }
 
-    /// Puts the round together in `buffer`, which holds nothing. Then come [#add] for each part, the parts' bytes in
-    /// the same order, and [#finish].
+    /// Starts a record in `buffer`, discarding its content. The caller then calls [#add] for each part, appends the
+    /// parts' bytes in the same order, and calls [#finish].
     static void begin(ByteBuffer buffer, long session, long sequence, long neededFrom, int parts) {
         buffer.clear();
         buffer.putLong(MAGIC).putLong(session).putLong(sequence).putInt(0).putInt(parts);
@@ -59,7 +59,7 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
         buffer.putInt(part.from()).putInt(part.bytes());
     }
 
-    /// Pads and seals it; `buffer` is ready to be written.
+    /// Pads the record, sets its size and CRC, and flips `buffer` for writing.
     static void finish(ByteBuffer buffer) {
         int end = buffer.position();
         int size = (int) sizeBytes(0, end - HEADER_BYTES);
@@ -69,14 +69,14 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
         buffer.putInt(CRC_AT, checksum(buffer, size));
     }
 
-    /// How many bytes the round would have whose first page is `page`; 0 when none begins there.
+    /// The size that the record starting at `page` declares, or 0 if no record starts there.
     static int claimedBytes(ByteBuffer page) {
         if (page.remaining() < HEADER_BYTES || page.getLong(page.position()) != MAGIC) return 0;
         int size = page.getInt(page.position() + SIZE_AT);
         return size > 0 && size % PAGE_BYTES == 0 ? size : 0;
     }
 
-    /// Empty when it is not whole. `buffer` holds as many bytes as the round claims.
+    /// Empty if the record is torn or corrupt. `buffer` must hold exactly the declared size.
     static Optional<JournalRecord> parse(ByteBuffer buffer) {
         int size = buffer.limit();
         if (size < HEADER_BYTES || claimedBytes(buffer) != size) return Optional.empty();

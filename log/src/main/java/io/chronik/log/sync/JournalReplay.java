@@ -17,8 +17,9 @@ import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts what was journaled last into the logs' files again: the rounds whose files need not be synced yet, in their
-/// order. Where a file has the bytes already nothing changes; a file that is gone was deleted after it was synced.
+/// After a crash, copies the journaled bytes back into the segment files. It replays, in order, the records whose
+/// files may not have been fsynced. Replay is idempotent, so a crash during it is harmless. A missing file is
+/// skipped, because its segment has been deleted.
 public final class JournalReplay {
     private static final Logger LOG = LoggerFactory.getLogger(JournalReplay.class);
 
@@ -27,13 +28,14 @@ public final class JournalReplay {
     private final boolean syncs;
     private final long sizeBytes;
 
-    /// Takes the largest round. First it shows the journal from `windowAt` on, then what is to be written.
+    /// Large enough for the largest record. It first holds the journal from `windowAt` on, and later the bytes to
+    /// write.
     private final ByteBuffer window;
 
     private long windowAt;
 
-    /// A whole round, and where it begins.
-    private record Found(long at, JournalRecord round) {}
+    /// A valid record and its position in the journal.
+    private record Found(long at, JournalRecord record) {}
 
     private record Target(Uuid topicId, int partition, long segmentBase) {
         Path fileIn(Path partitions) {
@@ -51,37 +53,37 @@ public final class JournalReplay {
         this.journal = journal;
         this.syncs = syncs;
         this.sizeBytes = journal.size();
-        this.window = ByteBuffer.allocateDirect((int) Math.min(sizeBytes, CommitJournal.MAX_ROUND_BYTES))
+        this.window = ByteBuffer.allocateDirect((int) Math.min(sizeBytes, CommitJournal.MAX_RECORD_BYTES))
                 .limit(0);
     }
 
-    /// Before any log of the directory is opened. The files that were written are synced one by one, or left to a sync
-    /// of the whole file system. Returns the [#lastSequence].
+    /// Call before any log of the directory is opened. With `syncs`, each written file is fsynced; otherwise the
+    /// caller must sync the file system. Returns the [#lastSequence].
     public static long run(Disk disk, Path path, Path partitions, boolean syncs) throws IOException {
         if (!disk.exists(path)) return 0;
         try (DiskFile journal = disk.open(path, false)) {
             JournalReplay replay = new JournalReplay(disk, journal, syncs);
-            List<Found> rounds = replay.rounds();
-            replay.replay(needed(rounds), partitions);
-            return lastSequence(rounds);
+            List<Found> records = replay.records();
+            replay.replay(needed(records), partitions);
+            return lastSequence(records);
         }
     }
 
-    /// 0 when the file holds no round.
+    /// The highest sequence number in the journal, or 0 if it has no valid record.
     static long lastSequence(Disk disk, Path path) throws IOException {
         try (DiskFile journal = disk.open(path, false)) {
-            return lastSequence(new JournalReplay(disk, journal, false).rounds());
+            return lastSequence(new JournalReplay(disk, journal, false).records());
         }
     }
 
-    private static long lastSequence(List<Found> rounds) {
-        return rounds.isEmpty() ? 0 : rounds.getLast().round.sequence();
+    private static long lastSequence(List<Found> records) {
+        return records.isEmpty() ? 0 : records.getLast().record.sequence();
     }
 
-    private void replay(List<Found> rounds, Path partitions) throws IOException {
+    private void replay(List<Found> records, Path partitions) throws IOException {
         Map<Target, List<Piece>> pieces = new LinkedHashMap<>();
-        for (Found found : rounds) {
-            for (Entry entry : found.round.entries()) {
+        for (Found found : records) {
+            for (Entry entry : found.record.entries()) {
                 pieces.computeIfAbsent(
                                 new Target(entry.topicId(), entry.partition(), entry.segmentBase()),
                                 _ -> new ArrayList<>())
@@ -97,13 +99,13 @@ public final class JournalReplay {
         }
         if (files > 0) {
             LOG.atInfo()
-                    .addKeyValue("rounds", rounds.size())
+                    .addKeyValue("groupCommits", records.size())
                     .addKeyValue("files", files)
                     .log("commit journal replayed");
         }
     }
 
-    /// Pieces that follow each other go with one write.
+    /// Adjacent pieces are written with one call.
     private void write(Path path, List<Piece> pieces) throws IOException {
         try (DiskFile file = disk.open(path, false)) {
             for (int next = 0; next < pieces.size(); ) {
@@ -119,32 +121,32 @@ public final class JournalReplay {
         }
     }
 
-    /// Whether it fits behind what the window has for `position` of its file.
+    /// Whether `piece` directly follows the bytes in the window, which start at `position` of their file, and fits.
     private boolean continues(Piece piece, int position) {
         return piece.position == position + window.limit() && piece.bytes <= window.capacity() - window.limit();
     }
 
-    /// Behind what the window has.
+    /// Appends bytes of the journal to the window.
     private void read(long at, int bytes) throws IOException {
         if (journal.read(window.limit(window.limit() + bytes), at) < bytes)
-            throw new IOException("journal became shorter");
+            throw new IOException("the commit journal became shorter during replay");
     }
 
-    /// Ascending by sequence.
-    private List<Found> rounds() throws IOException {
-        List<Found> rounds = new ArrayList<>();
+    /// All valid records, sorted by sequence number.
+    private List<Found> records() throws IOException {
+        List<Found> records = new ArrayList<>();
         for (long at = 0; at <= sizeBytes - JournalRecord.PAGE_BYTES; ) {
             int claimed = JournalRecord.claimedBytes(bytesAt(at, JournalRecord.PAGE_BYTES));
             boolean possible = claimed > 0 && at + claimed <= sizeBytes && claimed <= window.capacity();
-            Optional<JournalRecord> round = possible ? JournalRecord.parse(bytesAt(at, claimed)) : Optional.empty();
-            if (round.isPresent()) rounds.add(new Found(at, round.get()));
-            at += round.isPresent() ? claimed : JournalRecord.PAGE_BYTES;
+            Optional<JournalRecord> record = possible ? JournalRecord.parse(bytesAt(at, claimed)) : Optional.empty();
+            if (record.isPresent()) records.add(new Found(at, record.get()));
+            at += record.isPresent() ? claimed : JournalRecord.PAGE_BYTES;
         }
-        rounds.sort(Comparator.comparingLong(found -> found.round.sequence()));
-        return rounds;
+        records.sort(Comparator.comparingLong(found -> found.record.sequence()));
+        return records;
     }
 
-    /// `at` does not go back from call to call.
+    /// `at` must not decrease from call to call.
     private ByteBuffer bytesAt(long at, int count) throws IOException {
         if (at + count > windowAt + window.limit()) {
             windowAt = at;
@@ -154,14 +156,14 @@ public final class JournalReplay {
         return window.slice((int) (at - windowAt), count);
     }
 
-    /// Those that the newest round says are needed. What else is there is left from a turn before: the reset behind it
-    /// may be overwritten already.
-    private static List<Found> needed(List<Found> rounds) {
-        if (rounds.isEmpty()) return rounds;
-        JournalRecord newest = rounds.getLast().round;
-        List<Found> needed = rounds.stream()
-                .filter(found -> found.round.session() == newest.session())
-                .filter(found -> found.round.sequence() >= newest.neededFrom())
+    /// The records that the newest one declares necessary. Any others are left from an earlier pass over the half,
+    /// and the reset that invalidated them may already be overwritten.
+    private static List<Found> needed(List<Found> records) {
+        if (records.isEmpty()) return records;
+        JournalRecord newest = records.getLast().record;
+        List<Found> needed = records.stream()
+                .filter(found -> found.record.session() == newest.session())
+                .filter(found -> found.record.sequence() >= newest.neededFrom())
                 .toList();
         long missing = newest.sequence() - newest.neededFrom() + 1 - needed.size();
         if (missing > 0) {
@@ -169,7 +171,7 @@ public final class JournalReplay {
                     .addKeyValue("missing", missing)
                     .addKeyValue("from", newest.neededFrom())
                     .addKeyValue("to", newest.sequence())
-                    .log("commit journal damaged: what the missing rounds held may be lost");
+                    .log("commit journal damaged: the records of the missing group commits may be lost");
         }
         return needed;
     }

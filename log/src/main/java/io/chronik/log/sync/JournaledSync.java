@@ -3,14 +3,15 @@ package io.chronik.log.sync;
 import java.io.IOException;
 import java.util.List;
 
-/// Small appends go to the [CommitJournal], everything else is made durable in the logs' files.
+/// Sends small group commits to the [CommitJournal], and everything else to a strategy that fsyncs the segment
+/// files.
 public final class JournaledSync implements SyncStrategy {
-    /// So many rounds that the journal would be for make it worth making.
+    /// The journal is created only after this many small group commits, so an idle node never creates it.
     public static final int ROUNDS_BEFORE = 256;
 
     private final CommitJournal journal;
     private final SyncStrategy files;
-    private final JournalPolicy choice = new JournalPolicy();
+    private final JournalPolicy policy = new JournalPolicy();
     private int wanted;
 
     public JournaledSync(CommitJournal journal, SyncStrategy files) {
@@ -31,7 +32,7 @@ public final class JournaledSync implements SyncStrategy {
             bytes += task.bytes();
             direct = direct && task.isDirect();
         }
-        if (!choice.isSmall(tasks.size(), bytes, direct)) return false;
+        if (!policy.isSmall(tasks.size(), bytes, direct)) return false;
         wanted = Math.min(wanted + 1, ROUNDS_BEFORE);
         return wanted == ROUNDS_BEFORE && journal.isReady();
     }

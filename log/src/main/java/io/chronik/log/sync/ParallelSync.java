@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// One fdatasync per task, on a few threads; the syncer's own thread takes part, so that a round of one task
-/// involves no other. Its threads are never interrupted.
+/// Runs one fdatasync per task on a small thread pool. The syncer thread takes part, so a group commit of one task
+/// involves no other thread. The threads are never interrupted.
 public final class ParallelSync implements SyncStrategy {
     private final int helperCount;
     private final ExecutorService helpers;
@@ -26,19 +26,19 @@ public final class ParallelSync implements SyncStrategy {
     @Override
     public void sync(List<SyncTask> tasks) throws IOException {
         int helping = Math.min(helperCount, tasks.size() - 1);
-        Round round = new Round(tasks, helping);
-        for (int i = 0; i < helping; i++) helpers.execute(round::help);
-        round.work();
-        round.finish();
+        Group group = new Group(tasks, helping);
+        for (int i = 0; i < helping; i++) helpers.execute(group::help);
+        group.work();
+        group.finish();
     }
 
-    private static final class Round {
+    private static final class Group {
         private final List<SyncTask> tasks;
         private final AtomicInteger next = new AtomicInteger();
         private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
         private final CountDownLatch helping;
 
-        Round(List<SyncTask> tasks, int helping) {
+        Group(List<SyncTask> tasks, int helping) {
             this.tasks = new ArrayList<>(tasks);
             this.helping = new CountDownLatch(helping);
         }
@@ -79,7 +79,8 @@ public final class ParallelSync implements SyncStrategy {
     public void close() {
         helpers.shutdown();
         try {
-            if (!helpers.awaitTermination(1, TimeUnit.MINUTES)) throw new IllegalStateException("a sync hangs");
+            if (!helpers.awaitTermination(1, TimeUnit.MINUTES))
+                throw new IllegalStateException("an fsync has not returned for a minute");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -10,19 +10,19 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the files of some segments durable, whose names are durable: one by one, or many by one call for the whole
-/// file system. The files are open. One caller at a time.
+/// Fsyncs the open segment files that the commit journal covers: one by one, or with one `syncfs` if there are
+/// many. Their directory entries are already durable. One caller at a time.
 final class SegmentSync implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentSync.class);
 
-    /// From so many files on, one call is cheaper.
+    /// From this many files on, one `syncfs` is cheaper.
     private static final int MANY = 16;
 
     private final Disk disk;
     private final Path directory;
     private final AtomicReference<Throwable> failure;
 
-    /// Asked for when it is needed first.
+    /// Looked up on first use.
     @SuppressWarnings("OptionalUsedAsFieldOrParameterType")
     private Optional<Disk.FileSystemSync> fileSystem = Optional.empty();
 
@@ -34,7 +34,7 @@ final class SegmentSync implements AutoCloseable {
         this.failure = failure;
     }
 
-    /// Each at least up to its position.
+    /// Makes each segment durable at least up to its position in the map.
     void sync(Map<Segment, Integer> segments) throws IOException {
         if (segments.size() >= MANY && fileSystem().isPresent()) {
             for (var upTo : segments.entrySet()) upTo.getKey().file().writeOutTo(upTo.getValue());
@@ -64,7 +64,7 @@ final class SegmentSync implements AutoCloseable {
         try {
             if (fileSystem.isPresent()) fileSystem.get().close();
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("directory", directory).setCause(e).log("closing a descriptor failed");
+            LOG.atWarn().addKeyValue("directory", directory).setCause(e).log("could not close a file descriptor");
         }
     }
 }

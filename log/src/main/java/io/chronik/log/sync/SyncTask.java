@@ -3,34 +3,36 @@ package io.chronik.log.sync;
 import java.io.IOException;
 import java.util.Optional;
 
-/// What one partition wants durable: every byte written before the task was taken. On a syncer thread either
-/// [#sync()] makes it durable by itself, or the round makes the whole file system durable between
-/// [#beforeFileSystemSync()] and [#afterFileSystemSync()], or it writes the [#journalPart()] to the commit journal;
-/// then the task goes back to the owner's lane.
+/// One partition's share of a group commit: every byte that it wrote before the task was taken. A syncer thread
+/// makes it durable in one of three ways, and then hands the task back to the partition's lane:
+///
+/// - by calling [#sync()];
+/// - by a `syncfs` between [#beforeFileSystemSync()] and [#afterFileSystemSync()];
+/// - by writing its [#journalPart()] to the commit journal.
 public interface SyncTask {
-    /// Exclusive: what will be durable.
+    /// The offset (exclusive) up to which the log will be durable.
     long endOffset();
 
     long bytes();
 
-    /// Whether its bytes go to its file past the page cache.
+    /// Whether its bytes are written with direct I/O.
     boolean isDirect();
 
     void sync() throws IOException;
 
-    /// Writes what is still missing on the file system. Throws when an earlier sync failed.
+    /// Writes out whatever the file system does not have yet. Throws if an earlier fsync failed.
     void beforeFileSystemSync() throws IOException;
 
-    /// All that was written before is durable, names included.
+    /// All earlier writes are durable, including directory entries.
     void afterFileSystemSync();
 
-    /// What has to be in the commit journal for all of the task to be durable; empty when that cannot be so. For the
-    /// journal, which then calls [#onJournaled()].
+    /// The bytes that the commit journal needs to make the whole task durable. Empty if the task cannot be
+    /// journaled. The journal then calls [#onJournaled()].
     Optional<JournalPart> journalPart();
 
-    /// The part is in the journal, durably.
+    /// The part is durable in the journal.
     void onJournaled();
 
-    /// The sync of the file system failed: nothing may be assumed durable any more.
+    /// The `syncfs` failed, so nothing may be assumed to be durable any more.
     void onSyncFailed(Throwable cause);
 }

@@ -1,3 +1,13 @@
+/// Group commit: makes the appends of all logs in a data directory durable with as few fsyncs as possible. It
+/// relies on `disk`, `file` and `segment`, and sees a log only as a [SyncTask].
+///
+/// Start reading at [DiskSyncer] and its implementation, [GroupCommitSyncer]. Each group commit passes through a
+/// chain of [SyncStrategy] objects:
+///
+/// - [JournaledSync] writes a small one to the [CommitJournal] (ADR 0019), which [JournalReplay] reads after a
+///   crash.
+/// - [AdaptiveSync] uses one `syncfs` for several files where that is reliable and faster (ADR 0015).
+/// - [ParallelSync] fsyncs each file.
 @NullMarked
 package io.chronik.log.sync;
 

@@ -145,7 +145,7 @@ class BatchValidatorTest {
         Verdict verdict = validate(records.buffer());
 
         // Then
-        AppendResult.Rejected answer = ((Verdict.Invalid) verdict).answer();
+        AppendResult.Rejected answer = ((Verdict.Invalid) verdict).rejection();
         assertThat(answer.error()).isEqualTo(Errors.INVALID_TIMESTAMP);
         assertThat(answer.recordErrors())
                 .extracting(AppendResult.RecordError::batchIndex)
@@ -189,7 +189,7 @@ class BatchValidatorTest {
         Verdict verdict = BatchValidator.validate(sent, settings, NOW_MS);
 
         // Then
-        AppendResult.Rejected answer = ((Verdict.Invalid) verdict).answer();
+        AppendResult.Rejected answer = ((Verdict.Invalid) verdict).rejection();
         assertThat(answer.error()).isEqualTo(Errors.INVALID_RECORD);
         assertThat(answer.message()).contains("max.decompressed.message.bytes", "record 1");
         assertThat(answer.recordErrors())

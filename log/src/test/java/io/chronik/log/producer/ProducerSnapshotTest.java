@@ -81,7 +81,7 @@ class ProducerSnapshotTest {
         String line = "segment 10 2000 30 1 2 3 29 4 55 6 77 -1";
 
         // When
-        SegmentIndex.Seal seal = LogCheckpoint.facts(line.split(" ", -1)).index();
+        SegmentIndex.Seal seal = LogCheckpoint.metadata(line.split(" ", -1)).index();
 
         // Then
         assertThat(seal).isEqualTo(new SegmentIndex.Seal(4, 55, 6, 77, 0, 0));

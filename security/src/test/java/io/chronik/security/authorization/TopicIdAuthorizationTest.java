@@ -130,7 +130,8 @@ class TopicIdAuthorizationTest {
             time.lane(),
             FetchMeter.NONE,
             1 << 20,
-            authorizer, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
+            authorizer,
+            MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
 
     @BeforeEach
     void createTopics() {

@@ -1,7 +1,6 @@
 package io.chronik.server.fetch;
 
 import io.chronik.base.Lane;
-import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.records.FetchMeter;
@@ -28,7 +27,8 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Fetch for consumers: finds out what is asked (with or without a session), and lets a [WaitingFetch] read and answer.
+/// Handles consumers' Fetch requests. It resolves the partitions to read, with or without a session, and starts a
+/// [WaitingFetch].
 public final class FetchHandler implements ApiHandler {
     private static final short FIRST_VERSION_WITH_HINTS = 16;
 
@@ -40,8 +40,8 @@ public final class FetchHandler implements ApiHandler {
     private final int maxBytes;
     private final ReadAuthorizer rights;
 
-    /// `timers`: a lane of its own, for the ends of waits. `maxBytes`: the node's bound on a response
-    /// (fetch.max.bytes). `sessionMemory` counts and limits the fetch sessions.
+    /// `timers` is a dedicated lane for timeouts. `maxBytes` is the node's `fetch.max.bytes`. `sessionMemory`
+    /// counts and limits the fetch sessions.
     public FetchHandler(
             PartitionLookup lookup,
             ReadReplicas replicas,
@@ -67,8 +67,8 @@ public final class FetchHandler implements ApiHandler {
         FetchRequestData data = fetch.data();
         PartitionLookup.checkIsolation(data.isolationLevel());
         if (fetch.isFromFollower()) {
-            // Only nodes of the cluster may fetch as replicas, and they do not come through a client listener.
-            answerError(request, Errors.CLUSTER_AUTHORIZATION_FAILED);
+            // Only nodes may fetch as replicas, and they use the internal listener.
+            respondWithError(request, Errors.CLUSTER_AUTHORIZATION_FAILED);
             return;
         }
         boolean byTopicId = request.header().apiVersion() >= 13;
@@ -91,21 +91,21 @@ public final class FetchHandler implements ApiHandler {
     private void continueSession(ClientRequest request, FetchRequest fetch, boolean byTopicId) {
         Optional<FetchSession> session = sessions.use(fetch.data().sessionId(), timers.nowMs());
         if (session.isEmpty()) {
-            answerError(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
+            respondWithError(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
             return;
         }
-        Errors misfit = session.get().update(fetch.data(), byTopicId);
-        if (misfit != Errors.NONE) {
-            answerError(request, misfit);
+        Errors mismatch = session.get().update(fetch.data(), byTopicId);
+        if (mismatch != Errors.NONE) {
+            respondWithError(request, mismatch);
             return;
         }
         if (!sessions.onUpdated(session.get(), timers.nowMs())) {
-            answerError(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
+            respondWithError(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
             return;
         }
         List<FetchTarget> targets = session.get().targets();
         if (targets.isEmpty()) {
-            // Nothing is left to remember: the session is over, and the client learns it by the answer's id 0.
+            // A session without partitions ends. The session id 0 in the response tells the client.
             sessions.remove(session.get().id());
             start(request, fetch, targets(fetch.data()), null, true);
             return;
@@ -121,8 +121,8 @@ public final class FetchHandler implements ApiHandler {
             boolean full) {
         WaitingFetch.Terms terms = WaitingFetch.Terms.of(fetch, maxBytes, rights.of(request));
         new WaitingFetch(request, targets, terms, reader, timers, results -> {
-                    if (session == null) answer(request, FetchMetadata.INVALID_SESSION_ID, results);
-                    else answer(request, session.id(), session.news(results, full));
+                    if (session == null) respond(request, FetchMetadata.INVALID_SESSION_ID, results);
+                    else respond(request, session.id(), session.news(results, full));
                 })
                 .start();
     }
@@ -138,7 +138,7 @@ public final class FetchHandler implements ApiHandler {
         return new ArrayList<>(targets.values());
     }
 
-    private void answer(ClientRequest request, int sessionId, List<FetchedPartition> results) {
+    private void respond(ClientRequest request, int sessionId, List<FetchedPartition> results) {
         List<FetchableTopicResponse> topics = new ArrayList<>();
         NodeEndpointCollection endpoints = new NodeEndpointCollection();
         FetchableTopicResponse last = null;
@@ -178,7 +178,7 @@ public final class FetchHandler implements ApiHandler {
         });
     }
 
-    private static void answerError(ClientRequest request, Errors error) {
+    private static void respondWithError(ClientRequest request, Errors error) {
         request.reply(FetchResponse.of(new FetchResponseData().setErrorCode(error.code())));
     }
 }

@@ -12,14 +12,15 @@ import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 
-/// What one client reads, remembered between its fetches (KIP-227). Requests of a session come one at a time (the epoch
-/// says so), yet perhaps from another connection, so its methods are synchronized; none of them blocks.
+/// A consumer's incremental fetch session (KIP-227): the partitions that it reads and what it was last told. The
+/// session epoch ensures one request at a time, but they can come from different connections, so the methods are
+/// synchronized. None of them blocks.
 final class FetchSession {
     /// Estimated heap, rounded up from what `integration-tests/limits.sh` measures.
     private static final long SESSION_BYTES = 300;
     private static final long PARTITION_BYTES = 220;
 
-    /// A target and what the client was last told about it.
+    /// A partition and the offsets that the client last received for it.
     private static final class Remembered {
         FetchTarget target;
         long highWatermark = -1;
@@ -32,7 +33,7 @@ final class FetchSession {
 
     private final int id;
     private final boolean usesTopicIds;
-    /// In the order in which they are read: whoever got data goes to the end.
+    /// In read order. A partition that returned records moves to the end, so none starves.
     private final Map<FetchTarget.Key, Remembered> partitions = new LinkedHashMap<>();
     private long bytes;
     private int nextEpoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
@@ -67,7 +68,7 @@ final class FetchSession {
         return partitions.size();
     }
 
-    /// Takes in an incremental request. NONE, or why it does not fit this session.
+    /// Applies an incremental request. Returns NONE, or the error if the request does not match this session.
     synchronized Errors update(FetchRequestData request, boolean requestUsesTopicIds) {
         if (request.sessionEpoch() != nextEpoch) return Errors.INVALID_FETCH_SESSION_EPOCH;
         if (requestUsesTopicIds != usesTopicIds) return Errors.FETCH_SESSION_TOPIC_ID_ERROR;
@@ -84,7 +85,7 @@ final class FetchSession {
                 }
             }
         }
-        // Last, as in Kafka: what is asked for and forgotten at once is forgotten.
+        // Applied last, as in Kafka: a partition that is both requested and forgotten is forgotten.
         for (ForgottenTopic topic : request.forgottenTopicsData()) {
             for (int partition : topic.partitions()) {
                 Remembered forgotten =
@@ -101,12 +102,13 @@ final class FetchSession {
         return targets;
     }
 
-    /// Those of `results` that are news to the client; remembers that it has been told. With `all`, everything is.
+    /// The results that have changed since the client's last response, or all of them if `all` is set. Records them
+    /// as sent.
     synchronized List<FetchedPartition> news(List<FetchedPartition> results, boolean all) {
         List<FetchedPartition> news = new ArrayList<>();
         for (FetchedPartition result : results) {
             Remembered known = partitions.get(result.target().key());
-            if (known == null) { // Forgotten by a request that overtook this one.
+            if (known == null) { // A later request has removed it.
                 result.release();
                 continue;
             }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// The sessions of this node, bounded: a new one takes the place of the one that was idle longest, if that has been for
-/// a while; otherwise the client goes on without (KIP-227). They are bounded by their number and by their memory.
-/// Thread-safe by one short lock.
+/// The consumer fetch sessions of this node, limited in number and memory. At the limit, a new session evicts the
+/// least recently used one if that has been idle for two minutes. Otherwise the client continues without a session
+/// (KIP-227). Thread-safe.
 final class FetchSessions {
     static final int MAX_SESSIONS = 1_000;
     private static final long EVICTABLE_AFTER_MS = 120_000;
@@ -26,7 +26,7 @@ final class FetchSessions {
         this.random = random;
     }
 
-    /// Empty when all slots are in use, or their memory is.
+    /// Empty if there is no free slot or not enough memory.
     synchronized Optional<FetchSession> create(boolean usesTopicIds, Collection<FetchTarget> targets, long nowMs) {
         if (slots.size() >= MAX_SESSIONS && !evictIdle(nowMs)) return Optional.empty();
         long bytes = FetchSession.bytesOf(targets);
@@ -38,7 +38,8 @@ final class FetchSessions {
         return Optional.of(session);
     }
 
-    /// The session's partitions may have changed. False when it has grown too much: then it is removed.
+    /// Accounts for a change in the session's partitions. Returns false, and removes the session, if it no longer
+    /// fits.
     synchronized boolean onUpdated(FetchSession session, long nowMs) {
         Slot slot = slots.get(session.id());
         if (slot == null) return true;

@@ -5,8 +5,8 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// One partition that a client wants to read, as it asked for it: by name (`topicId` ZERO_UUID) or by id (`topic`
-/// empty). `currentLeaderEpoch` is -1 when the client does not say.
+/// One partition in a consumer's fetch, identified by topic name (`topicId` is ZERO_UUID) or by id (`topic` is
+/// empty). `currentLeaderEpoch` is -1 if the client sent none.
 record FetchTarget(
         String topic,
         Uuid topicId,
@@ -16,10 +16,10 @@ record FetchTarget(
         int currentLeaderEpoch,
         int lastFetchedEpoch) {
 
-    /// What identifies a target inside a session.
+    /// Identifies a target within a session.
     record Key(String topic, Uuid topicId, int partition) {}
 
-    /// Any negative epoch says nothing in a Fetch, unlike in ListOffsets and OffsetForLeaderEpoch, where only -1 does.
+    /// In a Fetch, any negative epoch means none. In ListOffsets and OffsetForLeaderEpoch only -1 does.
     static FetchTarget of(FetchTopic topic, FetchPartition partition) {
         return new FetchTarget(
                 topic.topic(),

@@ -8,8 +8,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/// What reading one target gave. `replica` and `seen` are what a waiting fetch watches: null when there is nothing here
-/// to wait for. Holds a file slice until it is sent or [#release]d.
+/// The result of reading one target. A waiting fetch watches `replica` for changes from the view `seen`; both are
+/// null if there is no local replica. It holds a file slice until it is sent or [released][#release].
 record FetchedPartition(
         FetchTarget target,
         String topicName,
@@ -25,7 +25,7 @@ record FetchedPartition(
         return Errors.forCode(data.errorCode());
     }
 
-    /// Worth answering at once, whatever the minimum of bytes.
+    /// Whether the response must be sent immediately, regardless of `fetch.min.bytes`.
     boolean urgent() {
         return error() != Errors.NONE
                 || data.divergingEpoch().epoch() >= 0

@@ -1,11 +1,11 @@
 package io.chronik.server.fetch;
 
-import io.chronik.log.read.ReadResult;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.read.ReadResult;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.TopicImage;
 import io.chronik.replication.Partition;
@@ -23,13 +23,12 @@ import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.EpochEndOffset;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Reads targets from the local replicas, never beyond what consumers may see. Stateless; any thread.
+/// Reads a fetch's partitions from the local replicas, up to the offset that the consumer may see. Stateless.
 final class PartitionReader {
     private static final short FIRST_VERSION_WITH_FOLLOWERS = 11;
     private static final short FIRST_VERSION_BY_ID = 13;
@@ -42,8 +41,8 @@ final class PartitionReader {
         this.replicas = replicas;
     }
 
-    /// Who reads. `rack` is empty when the client does not say; `knowsFollowers`: it may be sent to one; `byId`: it
-    /// names topics by their ids; `mayRead`: only these topics, unless it is null.
+    /// The consumer. `rack` is empty if it sent none. `knowsFollowers` means that it can fetch from followers, and
+    /// `byId` that it uses topic ids. `mayRead` selects the topics that it is authorized for; null means all.
     record Client(
             IsolationLevel isolation,
             String rack,
@@ -59,14 +58,14 @@ final class PartitionReader {
                     mayRead);
         }
 
-        /// The first offset that it may not see.
+        /// The first offset that the consumer may not see.
         long limit(PartitionView view) {
             return isolation == IsolationLevel.READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
         }
     }
 
-    /// Reads `targets` in order until `maxBytes` are found. The first batch found is given even when it alone is
-    /// larger: a consumer must always be able to go on.
+    /// Reads `targets` in order, up to `maxBytes` in total. The first batch is returned even if it is larger, so
+    /// that a consumer can always make progress.
     List<FetchedPartition> readAll(Collection<FetchTarget> targets, int maxBytes, Client client) {
         List<FetchedPartition> results = new ArrayList<>(targets.size());
         int leftBytes = maxBytes;
@@ -85,8 +84,8 @@ final class PartitionReader {
         }
     }
 
-    /// Whether a limit of size, or the end of a segment's file, kept back what could be read as well: then waiting
-    /// brings nothing more.
+    /// Whether a size limit or the end of a segment left records unread. Waiting would then not enlarge the
+    /// response.
     boolean leftAny(Collection<FetchedPartition> results, Client client) {
         for (FetchedPartition result : results) {
             PartitionView seen = result.seen();
@@ -95,8 +94,9 @@ final class PartitionReader {
         return false;
     }
 
-    /// Whether the last batch below `limitOffset` is not among the `readBytes` from the target's offset on. It is when
-    /// the same read without it gives less. What can't be read is left too: the next fetch tells why.
+    /// Whether the `readBytes` from the fetch offset do not include the last batch below `limitOffset`. They
+    /// include it exactly if the same read without that batch is shorter. Unreadable data counts as left, so that
+    /// the next fetch reports the error.
     private static boolean left(FetchTarget target, LogView log, long limitOffset, int readBytes) {
         if (target.fetchOffset() >= limitOffset || readBytes == 0) return target.fetchOffset() < limitOffset;
         try (LogSlice last = log.read(limitOffset - 1, limitOffset, 0, true)) {
@@ -153,7 +153,8 @@ final class PartitionReader {
                 .setRecords(MemoryRecords.EMPTY);
         if (target.lastFetchedEpoch() >= 0) {
             EpochEnd shared = log.endOf(target.lastFetchedEpoch());
-            // Nothing here says where that epoch ended. Who leads knows all there is; a follower may only be behind.
+            // The end of that epoch is unknown here. On the leader that is final, but a follower may just be
+            // behind.
             if (shared.equals(EpochEnd.UNDEFINED))
                 return failed(target, view.leading() ? Errors.OFFSET_OUT_OF_RANGE : Errors.OFFSET_NOT_AVAILABLE);
             if (shared.epoch() != target.lastFetchedEpoch() || shared.endOffset() < target.fetchOffset()) {
@@ -165,7 +166,7 @@ final class PartitionReader {
             OptionalInt nearer = replicas.preferred(client.rack(), view, target.partition());
             if (nearer.isPresent()) return data.setPreferredReadReplica(nearer.getAsInt());
         }
-        // Further than this follower has come, yet perhaps not than its leader: no reason to begin anew.
+        // The offset may still exist on the leader, so the consumer must not reset its position.
         if (!view.leading() && target.fetchOffset() > log.endOffset()) {
             return failed(target, Errors.OFFSET_NOT_AVAILABLE);
         }
@@ -174,7 +175,12 @@ final class PartitionReader {
 
     /// Returns `data` with the records that the consumer may read, or an error response.
     private static PartitionData addRecords(
-            PartitionData data, FetchTarget target, PartitionView view, int maxBytes, boolean atLeastOne, Client client) {
+            PartitionData data,
+            FetchTarget target,
+            PartitionView view,
+            int maxBytes,
+            boolean atLeastOne,
+            Client client) {
         LogView log = view.log();
         long offset = target.fetchOffset();
         long limit = client.limit(view);
@@ -197,7 +203,7 @@ final class PartitionReader {
         }
     }
 
-    /// Up to the end of what may be read: records that did not fit in are asked for next.
+    /// Covers everything up to the readable limit, which can include records that did not fit into this response.
     private static List<FetchResponseData.AbortedTransaction> aborted(LogView log, long fromOffset, long toOffset) {
         return log.aborted(fromOffset, toOffset).stream()
                 .map(one -> new FetchResponseData.AbortedTransaction()

@@ -8,27 +8,28 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
 
-/// Which replicas consumers read from (KIP-392): the leader, or an in-sync follower in the consumer's rack. Any thread.
+/// Chooses the replica that a consumer reads from (KIP-392): the leader, or an ISR member in the consumer's rack.
+/// Thread-safe.
 public final class ReadReplicas {
     private final int self;
     private final Supplier<ClusterImage> image;
     private final boolean rackAware;
 
-    /// Without `rackAware` consumers are sent to the leader, wherever they are.
+    /// Without `rackAware`, all consumers read from the leader.
     public ReadReplicas(int self, Supplier<ClusterImage> image, boolean rackAware) {
         this.self = self;
         this.image = image;
         this.rackAware = rackAware;
     }
 
-    /// Whether this replica, a follower, is good enough: one that is out of sync may be far behind.
+    /// Whether this follower may serve consumers. One that is not in the ISR may be far behind.
     boolean servesAsFollower(PartitionView view) {
         return view.role() == PartitionView.Role.FOLLOWING
                 && view.assignment().isr().contains(self);
     }
 
-    /// A follower that the consumer had better read `partition` from than from its leader, which is this node. Empty
-    /// when the leader is as near.
+    /// The follower that a consumer in `rack` should read from instead of this node, the leader. Empty if the
+    /// leader is in that rack or no ISR member is.
     OptionalInt preferred(String rack, PartitionView leader, int partition) {
         if (!rackAware || rack.isEmpty()) return OptionalInt.empty();
         ClusterImage now = image.get();
@@ -39,7 +40,7 @@ public final class ReadReplicas {
                 .sorted()
                 .toList();
         if (near.isEmpty()) return OptionalInt.empty();
-        // Different partitions from different replicas.
+        // Spread the partitions over the replicas.
         return OptionalInt.of(near.get(partition % near.size()));
     }
 

@@ -13,24 +13,26 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
-/// A fetch from its arrival to its answer: reads at once, and when that is too little waits until a high watermark
-/// moves or the time is over. Woken by the partitions, never by a poll.
+/// A consumer's fetch from its arrival to its response, like Kafka's delayed fetch. It reads immediately, and if
+/// that yields too little, waits until a high watermark advances or the timeout expires. Partitions wake it;
+/// nothing polls.
 ///
-/// Its state belongs to the connection's event loop; partitions and the timer only post to it.
+/// Its state is owned by the connection's event loop, to which partitions and the timer post events.
 final class WaitingFetch {
-    /// Longer waits are answered early and empty, so that what a vanished client left behind is soon gone.
+    /// A longer wait is cut short, so that the state of a client that has disappeared is freed soon.
     private static final int MAX_WAIT_MS = 60_000;
 
-    /// What the client settles for.
+    /// The limits of one fetch.
     record Terms(int maxWaitMs, int minBytes, int maxBytes, PartitionReader.Client client) {
-        /// A response is no longer, unless the client insists: Linux lets a socket's send buffer grow to as much
-        /// (tcp_wmem). What does not fit is sent in pieces, with a wake-up here and at the client for each.
+        /// The largest response unless `fetch.min.bytes` is larger. It is the size to which Linux lets a
+        /// socket's send buffer grow (tcp_wmem). A larger response is sent in pieces, each with a wake-up here
+        /// and at the client.
         private static final int BUFFERED_BYTES = 4 << 20;
 
-        /// `nodeMaxBytes`: the node's own bound (fetch.max.bytes).
+        /// `nodeMaxBytes` is the node's `fetch.max.bytes`.
         ///
-        /// Nobody waits for more than fits. Who lets nothing fit, or a negative number, still waits for the one
-        /// batch that is given in any case, if he waits for anything.
+        /// The minimum is capped at the maximum. If the maximum is zero or negative, a fetch with a positive
+        /// minimum still waits for the one batch that is always returned.
         static Terms of(FetchRequest fetch, int nodeMaxBytes, @Nullable Predicate<String> mayRead) {
             int boundBytes = Math.min(nodeMaxBytes, Math.max(fetch.minBytes(), BUFFERED_BYTES));
             int maxBytes = Math.max(0, Math.min(fetch.maxBytes(), boundBytes));
@@ -44,7 +46,7 @@ final class WaitingFetch {
     private final Terms terms;
     private final PartitionReader reader;
     private final Lane timers;
-    private final Consumer<List<FetchedPartition>> answer;
+    private final Consumer<List<FetchedPartition>> respond;
     private final List<Watch> watches = new ArrayList<>();
     private final AtomicBoolean recheckPosted = new AtomicBoolean();
     private volatile boolean done;
@@ -56,19 +58,19 @@ final class WaitingFetch {
             Terms terms,
             PartitionReader reader,
             Lane timers,
-            Consumer<List<FetchedPartition>> answer) {
+            Consumer<List<FetchedPartition>> respond) {
         this.request = request;
         this.targets = targets;
         this.terms = terms;
         this.reader = reader;
         this.timers = timers;
-        this.answer = answer;
+        this.respond = respond;
     }
 
     void start() {
         List<FetchedPartition> results = read();
         if (terms.maxWaitMs <= 0 || targets.isEmpty() || satisfied(results)) {
-            answer.accept(results);
+            respond.accept(results);
             return;
         }
         results.forEach(FetchedPartition::release);
@@ -81,7 +83,7 @@ final class WaitingFetch {
         watches.forEach(Watch::start);
     }
 
-    /// When that breaks, the failure is the answer, and there is nothing more to wait for.
+    /// If the read throws, the request fails with that exception, so the wait ends.
     private List<FetchedPartition> read() {
         try {
             return reader.readAll(targets, terms.maxBytes, terms.client);
@@ -100,7 +102,7 @@ final class WaitingFetch {
         return bytes >= terms.minBytes || (bytes > 0 && reader.leftAny(results, terms.client));
     }
 
-    /// Looks at one partition. Runs on that partition's lane.
+    /// Watches one partition. Runs on that partition's lane.
     private final class Watch implements HighWatermarkListener {
         private final Partition partition;
         private volatile PartitionView seen;
@@ -141,7 +143,8 @@ final class WaitingFetch {
         else results.forEach(FetchedPartition::release);
     }
 
-    /// On the timers' lane. Stops watching here, because a closed connection's event loop runs nothing any more.
+    /// Runs on the timer lane. The watches are stopped here, because a closed connection's event loop runs no more
+    /// tasks.
     private void onTimeOver() {
         watches.forEach(Watch::stop);
         request.connection().eventLoop().execute(request.guarded(() -> {
@@ -151,7 +154,7 @@ final class WaitingFetch {
 
     private void finish(List<FetchedPartition> results) {
         stop();
-        answer.accept(results);
+        respond.accept(results);
     }
 
     private void stop() {

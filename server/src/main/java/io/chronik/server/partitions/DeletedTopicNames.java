@@ -3,8 +3,8 @@ package io.chronik.server.partitions;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
-/// Names of topics that were deleted while this process ran, the latest ones. A topic of such a name gets the former
-/// one's producers. Any thread.
+/// The names of the topics that were most recently deleted while this process was running. A new topic with such a
+/// name accepts the old topic's producers at any sequence number. Thread-safe.
 final class DeletedTopicNames {
     private static final int MOST = 10_000;
 

@@ -16,27 +16,29 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds transactions that are open in a partition for longer than any may last. A coordinator that knew them would
-/// have ended them: readers of committed records wait until somebody acts.
+/// Detects hanging transactions: those that have been open in a partition for longer than the maximum transaction
+/// timeout. A coordinator that knew such a transaction would have aborted it, so `read_committed` consumers are
+/// blocked until an operator acts.
 public final class LateTransactions {
     private static final Logger LOG = LoggerFactory.getLogger(LateTransactions.class);
 
-    /// For the coordinator to see that the time is over, and to reach the partitions, also when it moves meanwhile.
+    /// Time for the coordinator to notice the timeout and write the markers, even if it fails over meanwhile.
     static final long PATIENCE_MS = 60_000;
 
     private final long longestMs;
     private final WallClock clock;
 
-    /// Where each of those begins that the operator was told of. Owned by who looks.
-    private Map<TopicIdPartition, Long> told = Map.of();
+    /// The first offsets of the transactions that have already been logged. Used only by the thread that checks.
+    private Map<TopicIdPartition, Long> logged = Map.of();
 
-    /// `longestMs`: the longest time-out that a producer may ask for. `clock` is that of the logs.
+    /// `longestMs` is the longest transaction timeout that a producer may request. `clock` is the one that the logs
+    /// use.
     public LateTransactions(long longestMs, WallClock clock) {
         this.longestMs = longestMs;
         this.clock = clock;
     }
 
-    /// How long readers wait for the transaction at `end`; 0 when there is none. Any thread.
+    /// The age of the transaction that holds back `end`, or 0 if none does. Any thread.
     public long ageMs(LastStableOffset end) {
         return end.isBlocked() ? Math.max(0, clock.nowMs() - end.blockedSinceMs()) : 0;
     }
@@ -46,7 +48,7 @@ public final class LateTransactions {
         return ageMs(end) > longestMs + PATIENCE_MS;
     }
 
-    /// Tells the operator once of each late transaction in the partitions that are led here.
+    /// Logs each hanging transaction once, for the partitions that this node leads.
     void tell(Collection<Partition> partitions) {
         Map<TopicIdPartition, PartitionView> led = new HashMap<>();
         for (Partition partition : partitions) {
@@ -60,14 +62,14 @@ public final class LateTransactions {
         });
     }
 
-    /// The partitions whose end is held back by a late transaction that was not among them the last time.
+    /// The partitions that are blocked by a hanging transaction which the previous call did not find.
     Set<TopicIdPartition> news(Map<TopicIdPartition, LastStableOffset> ends) {
         Map<TopicIdPartition, Long> late = new HashMap<>();
         ends.forEach((partition, end) -> {
             if (isLate(end)) late.put(partition, end.offset());
         });
-        Map<TopicIdPartition, Long> before = told;
-        told = late;
+        Map<TopicIdPartition, Long> before = logged;
+        logged = late;
         return late.entrySet().stream()
                 .filter(each -> !each.getValue().equals(before.get(each.getKey())))
                 .map(Map.Entry::getKey)
@@ -79,7 +81,7 @@ public final class LateTransactions {
                 .filter(each -> each.transactionStart() >= 0)
                 .min(Comparator.comparingLong(ActiveProducer::transactionStart))
                 .orElse(null);
-        if (producer == null) return; // It has ended, and its marker waits for replicas.
+        if (producer == null) return; // It has ended, but its marker is not committed yet.
         String place = partition.topic() + ":" + partition.partition() + "@" + producer.transactionStart();
         LOG.atWarn()
                 .addKeyValue("partition", partition)
@@ -87,6 +89,7 @@ public final class LateTransactions {
                 .addKeyValue("offset", producer.transactionStart())
                 .addKeyValue("since", Instant.ofEpochMilli(view.lso().blockedSinceMs()))
                 .addKeyValue("remedy", "chronik transactions abort --hanging " + place)
-                .log("A transaction is open for longer than any may be, and readers of committed records wait for it");
+                .log(
+                        "a hanging transaction has exceeded the maximum transaction timeout and blocks read_committed consumers");
     }
 }

@@ -2,8 +2,8 @@ package io.chronik.server.partitions;
 
 import io.chronik.replication.Partition;
 
-/// Told when a partition replica of this node starts or stops leading, on the partition's lane, after it has changed.
-/// For coordinators; must not block.
+/// Called on a partition's lane after its replica on this node has become the leader or stopped being it. Used by
+/// coordinators. Must not block.
 public interface LeadershipListener {
     void onLeading(Partition partition, int leaderEpoch);
 

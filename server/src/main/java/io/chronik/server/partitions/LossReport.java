@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// Tells the controller that replicas of this node are lost. Any thread.
+/// Reports lost replicas of this node to the controller. Any thread.
 @FunctionalInterface
 public interface LossReport {
-    /// Completes when the controller has taken them out of the in-sync sets; fails when that is not known.
+    /// Completes when the controller has removed the replicas from their ISRs. Fails if that is uncertain.
     CompletableFuture<Void> lost(Collection<TopicIdPartition> replicas);
 }

@@ -22,7 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AssignReplicasToDirsRequest;
 import org.apache.kafka.common.requests.AssignReplicasToDirsResponse;
 
-/// AssignReplicasToDirs with Kafka's directory of lost replicas.
+/// Reports lost replicas with AssignReplicasToDirs, by assigning them to Kafka's reserved directory id for lost
+/// replicas.
 public final class LostReplicaReport implements LossReport {
     private static final long TIMEOUT_MS = 10_000;
     private static final Set<Errors> GONE =
@@ -55,7 +56,7 @@ public final class LostReplicaReport implements LossReport {
                 .thenAccept(answer -> check(answer.data()));
     }
 
-    /// What is not there any more needs no telling.
+    /// A partition that no longer exists is not an error.
     private static void check(AssignReplicasToDirsResponseData answer) {
         Stream<Short> ofPartitions = answer.directories().stream()
                 .flatMap(directory -> directory.topics().stream())

@@ -25,31 +25,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// The replicas of this node that are lost, and so neither open nor begun anew while the metadata counts on them (ADR
-/// 0034). What is left of them stays on the disk until then, because it shows the next start, too, that they are lost.
+/// The replicas of this node that are offline because their data is lost or their log cannot be opened.
 ///
-/// A replica whose log can't be opened is one of them, but is never begun anew: all of it may be there, and the disk
-/// may come round. It leaves the in-sync set when there are others in it, and is tried again for as long as it takes
-/// (ADR 0037).
+/// A *lost* replica must not restart empty while the metadata lists it as leader or ISR member, or it could be
+/// elected and lose committed records (ADR 0034). It is reported to the controller, and stays closed until the
+/// metadata no longer relies on it. Its remaining files stay in place until then, so that a restart detects the
+/// loss again. Then they are quarantined, and the replica is copied from the leader.
 ///
-/// Any thread; what takes time is a step of the registry.
+/// An *unreadable* replica is never replaced, because its data may be intact and the disk may recover. It leaves
+/// the ISR unless it is the last member, and opening it is retried indefinitely (ADR 0037).
+///
+/// Thread-safe. Slow work runs as a step of the [PartitionRegistry].
 final class OfflineReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(OfflineReplicas.class);
-    private static final long LOOK_AGAIN_MS = 50;
+    private static final long RECHECK_MS = 50;
     private static final long REPORT_AGAIN_MS = 1_000;
 
-    /// Where they were, and will be again.
+    /// What this class needs from the [PartitionRegistry].
     interface Registry {
-        /// What the newest image says of a replica; empty when it is not on this node.
+        /// The partition's state in the latest metadata image. Empty if it has no replica on this node.
         Optional<PartitionImage> assigned(TopicIdPartition id);
 
-        /// One step after the other, and after the images that came before, on the workers.
+        /// Runs `step` on the workers, after all earlier steps and metadata images.
         void enqueue(Supplier<CompletableFuture<Void>> step);
 
-        /// Of those that are not open: asks [#staysClosed] first.
+        /// Opens those of `ids` that are not open, unless [#staysClosed] forbids it.
         CompletableFuture<Void> open(Collection<TopicIdPartition> ids);
 
-        /// Nobody finds the replica here any more, or takes it for the leader.
+        /// Removes the replica from the registry, and tells leadership listeners that it no longer leads.
         void forget(Partition partition);
 
         CompletableFuture<Void> close(Partition partition);
@@ -62,13 +65,13 @@ final class OfflineReplicas {
     private final Lane lane;
     private final Map<TopicIdPartition, ReplicaLoss> lost = new ConcurrentHashMap<>();
 
-    /// Those whose logs are not closed yet.
+    /// The lost replicas whose logs are not closed yet.
     private final Set<TopicIdPartition> closing = ConcurrentHashMap.newKeySet();
 
-    private final CompletableFuture<Void> noneCounts = new CompletableFuture<>();
-    private final AtomicBoolean lookAgain = new AtomicBoolean();
+    private final CompletableFuture<Void> noneNeeded = new CompletableFuture<>();
+    private final AtomicBoolean recheckScheduled = new AtomicBoolean();
 
-    /// Null until this node is registered, and its image shows that.
+    /// Null until this node's registration appears in its metadata image.
     private volatile @Nullable LossReport report;
 
     OfflineReplicas(int nodeId, LogStore store, WallClock wallClock, Registry registry, Lane lane) {
@@ -79,34 +82,35 @@ final class OfflineReplicas {
         this.lane = lane;
     }
 
-    /// Whether a replica that has suffered `loss` is to be given up.
+    /// Whether a replica with this `loss` must go offline.
     boolean isLost(TopicIdPartition id, ReplicaLoss loss) {
         return registry.assigned(id)
-                .filter(state -> loss.givenUp(nodeId, state))
+                .filter(state -> loss.goesOffline(nodeId, state))
                 .isPresent();
     }
 
-    /// Its log was opened, whatever had been with it before.
+    /// The replica's log has been opened, so it is online again.
     void remove(TopicIdPartition id) {
         lost.remove(id);
     }
 
-    /// Its log is closed.
+    /// Adds a lost replica. Its log must be closed.
     void add(TopicIdPartition id, ReplicaLoss loss) {
         lost.put(id, loss);
         LOG.atError()
                 .addKeyValue("partition", id)
-                .log("records of this replica are gone or damaged: it is given up, and filled again by the others");
+                .log(
+                        "this replica's records are missing or damaged; it goes offline and is then copied again from the leader");
         if (report != null) registry.enqueue(this::replace);
     }
 
-    /// Its log could not be opened.
+    /// Adds a replica whose log could not be opened.
     void addUnreadable(TopicIdPartition id, LogFailure failure) {
         boolean again = lost.put(id, ReplicaLoss.UNREADABLE) == ReplicaLoss.UNREADABLE;
         LOG.atLevel(again ? Level.DEBUG : Level.ERROR)
                 .setCause(failure)
                 .addKeyValue("partition", id)
-                .log("cannot open the partition's log; it stays offline, and is tried again");
+                .log("cannot open the partition's log; the replica stays offline and opening it is retried");
         if (report != null && !again) registry.enqueue(this::replace);
     }
 
@@ -114,14 +118,14 @@ final class OfflineReplicas {
         return lost.size() + closing.size();
     }
 
-    /// From now on they are told by `newReport`. Completes when the metadata counts on none of them.
+    /// Starts reporting offline replicas through `newReport`. Completes when the metadata relies on none of them.
     CompletableFuture<Void> report(LossReport newReport) {
         report = newReport;
         registry.enqueue(this::replace);
-        return noneCounts;
+        return noneNeeded;
     }
 
-    /// Opens what could not be read before, unless the metadata has to forget it first.
+    /// Retries opening the unreadable logs, except those that must leave the ISR first.
     void tryUnreadable() {
         if (lost.containsValue(ReplicaLoss.UNREADABLE)) {
             forgetMoved();
@@ -132,8 +136,9 @@ final class OfflineReplicas {
         }
     }
 
-    /// Finds those of `open` whose directory has gone, or in which a read found damage. Reads a directory.
-    void lookAt(Collection<Partition> open) {
+    /// Takes offline the replicas in `open` whose directory has disappeared or in which a read has found damage.
+    /// Lists the data directory.
+    void findLost(Collection<Partition> open) {
         List<Partition> replicated =
                 open.stream().filter(this::hasOtherReplicas).toList();
         if (replicated.isEmpty()) return;
@@ -144,7 +149,7 @@ final class OfflineReplicas {
                     && !listed.contains(stored(partition.id()))
                     && !store.exists(partition.id());
             ReplicaLoss loss = gone || view.log().damaged() ? ReplicaLoss.PARTS : ReplicaLoss.NONE;
-            if (isLost(partition.id(), loss)) giveUp(partition, loss);
+            if (isLost(partition.id(), loss)) takeOffline(partition, loss);
         }
     }
 
@@ -158,7 +163,7 @@ final class OfflineReplicas {
         return new StoredPartition(id.topicId(), id.partition());
     }
 
-    private void giveUp(Partition partition, ReplicaLoss loss) {
+    private void takeOffline(Partition partition, ReplicaLoss loss) {
         closing.add(partition.id());
         registry.forget(partition);
         registry.enqueue(() -> registry.close(partition).thenRun(() -> {
@@ -167,19 +172,19 @@ final class OfflineReplicas {
         }));
     }
 
-    /// Begins anew what the metadata does not count on, and tells the controller of the others.
+    /// Recreates the lost replicas that the metadata no longer relies on, and reports the others to the controller.
     private CompletableFuture<Void> replace() {
         LossReport to = report;
         if (to == null) return CompletableFuture.completedFuture(null);
         forgetMoved();
-        List<TopicIdPartition> counted = new ArrayList<>();
+        List<TopicIdPartition> reliedOn = new ArrayList<>();
         List<TopicIdPartition> opened = new ArrayList<>();
         lost.forEach((id, loss) -> {
-            if (counts(id, loss)) counted.add(id);
+            if (isReliedOn(id, loss)) reliedOn.add(id);
             else if (loss != ReplicaLoss.UNREADABLE) opened.add(id);
         });
-        if (counted.isEmpty()) noneCounts.complete(null);
-        else tellOf(counted, to);
+        if (reliedOn.isEmpty()) noneNeeded.complete(null);
+        else reportLost(reliedOn, to);
         return registry.open(opened);
     }
 
@@ -187,33 +192,32 @@ final class OfflineReplicas {
         lost.keySet().removeIf(id -> registry.assigned(id).isEmpty());
     }
 
-    private void tellOf(List<TopicIdPartition> counted, LossReport to) {
-        var _ = to.lost(counted).whenComplete((_, failure) -> {
+    private void reportLost(List<TopicIdPartition> reliedOn, LossReport to) {
+        var _ = to.lost(reliedOn).whenComplete((_, failure) -> {
             if (failure != null)
-                LOG.atWarn().setCause(failure).log("the controller does not know of lost replicas yet");
-            if (!lookAgain.compareAndSet(false, true)) return;
-            lane.after(failure == null ? LOOK_AGAIN_MS : REPORT_AGAIN_MS, () -> {
-                lookAgain.set(false);
+                LOG.atWarn().setCause(failure).log("could not report lost replicas to the controller; retrying");
+            if (!recheckScheduled.compareAndSet(false, true)) return;
+            lane.after(failure == null ? RECHECK_MS : REPORT_AGAIN_MS, () -> {
+                recheckScheduled.set(false);
                 registry.enqueue(this::replace);
             });
         });
     }
 
-    private boolean counts(TopicIdPartition id, ReplicaLoss loss) {
+    private boolean isReliedOn(TopicIdPartition id, ReplicaLoss loss) {
         return registry.assigned(id)
                 .filter(state -> state.isr().contains(nodeId) || state.leader() == nodeId)
-                .filter(state -> loss.givenUp(nodeId, state))
+                .filter(state -> loss.goesOffline(nodeId, state))
                 .isPresent();
     }
 
-    /// Whether a replica that is not open must stay so. Otherwise, if it was lost, it begins anew now: what is left
-    /// of it is set aside, unless the metadata turns out to have nothing better. What could not be read is tried as
-    /// it is.
+    /// Whether a replica must stay closed. If it need not and was lost, its remaining files are quarantined so that
+    /// it starts empty, unless the metadata has no better replica. An unreadable replica is left as it is.
     boolean staysClosed(TopicIdPartition id) {
         if (closing.contains(id)) return true;
         ReplicaLoss loss = lost.get(id);
         if (loss == null) return false;
-        if (report == null || counts(id, loss)) return true;
+        if (report == null || isReliedOn(id, loss)) return true;
         if (loss == ReplicaLoss.UNREADABLE) return false;
         if (isLost(id, loss)) store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
         lost.remove(id);

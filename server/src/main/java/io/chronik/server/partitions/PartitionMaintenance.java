@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What is done with all replicas from time to time, on the calling thread: a background one.
+/// The periodic tasks over all replicas of this node. A background thread calls them.
 public final class PartitionMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionMaintenance.class);
 
@@ -24,14 +24,14 @@ public final class PartitionMaintenance {
     private final Collection<Partition> partitions;
     private final MemoryPool producers;
 
-    /// `partitions`: a view of those that are open.
+    /// `partitions` is a live view of the open replicas.
     PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers) {
         this.producers = producers;
         this.store = store;
         this.partitions = partitions;
     }
 
-    /// Looks for followers that are behind for too long.
+    /// Has each leader check for followers that have lagged for too long.
     public void checkIsrs() {
         for (Partition partition : partitions) {
             PartitionView view = partition.view();
@@ -48,12 +48,12 @@ public final class PartitionMaintenance {
             partition.lane().execute(() -> partition.forgetProducersIdleFor(IDLE_PRODUCER_MS));
     }
 
-    /// Looks for transactions that nobody will end.
+    /// Logs hanging transactions.
     public void logLateTransactions(LateTransactions transactions) {
         transactions.tell(partitions);
     }
 
-    /// Keeps what is known to be committed for the next start.
+    /// Writes the high watermark checkpoint.
     public void writeHighWatermarks() {
         for (Partition partition : partitions) {
             store.noteHighWatermark(partition.id(), partition.view().highWatermark());
@@ -61,20 +61,19 @@ public final class PartitionMaintenance {
         store.writeHighWatermarks();
     }
 
-    /// Applies retention to every partition. The log tells what it
-    /// deletes.
+    /// Applies retention to every partition.
     public void deleteOldSegments() {
         for (Partition partition : partitions) {
-            onLane(partition, "retention failed; it is tried again", partition::deleteOldSegments);
+            onLane(partition, "retention failed; it is retried at the next check", partition::deleteOldSegments);
         }
     }
 
-    /// Compacts what is due, one partition after the other.
+    /// Compacts the partitions that are due, one after the other.
     public void compact() {
         for (Partition partition : partitions) {
             CompletableFuture<Optional<Compaction>> prepared = new CompletableFuture<>();
-            onLane(partition, "compaction could not begin", () -> prepared.complete(partition.prepareCompaction()));
-            partition.lane().execute(() -> prepared.complete(Optional.empty())); // Counts only if nothing came before.
+            onLane(partition, "could not start a compaction", () -> prepared.complete(partition.prepareCompaction()));
+            partition.lane().execute(() -> prepared.complete(Optional.empty())); // Only takes effect after a failure.
             prepared.join().ifPresent(compaction -> compact(partition, compaction));
         }
     }
@@ -84,9 +83,9 @@ public final class PartitionMaintenance {
         onLane(partition, "compaction failed", () -> partition.completeCompaction(compaction));
     }
 
-    /// What the disk refuses here is told and left for the next time: it is no reason to stop the node, as an event
-    /// that fails would be.
-    static void onLane(Partition partition, String whenRefused, Runnable event) {
+    /// Runs `event` on the partition's lane and logs a disk failure as `whenFailed`. An uncaught exception on a
+    /// lane would stop the node, but this work can wait for the next attempt.
+    static void onLane(Partition partition, String whenFailed, Runnable event) {
         partition.lane().execute(() -> {
             try {
                 event.run();
@@ -94,7 +93,7 @@ public final class PartitionMaintenance {
                 LOG.atError()
                         .setCause(failure)
                         .addKeyValue("partition", partition.id())
-                        .log(whenRefused);
+                        .log(whenFailed);
             }
         });
     }

@@ -36,14 +36,15 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All partition replicas of this node. Follows the cluster image: opens what is assigned here, tells each replica
-/// its assignment and settings, closes and deletes what is gone. Changes are carried out in image order, on the
-/// workers.
+/// All partition replicas of this node. It follows the metadata image: it opens the replicas that are assigned
+/// here, passes them their assignments and configs, and closes and deletes those that are no longer assigned.
 ///
-/// Lookups are for any thread.
+/// Open replicas get their new assignments immediately. Work that touches the disk runs on the workers, as a chain
+/// of steps in image order, so a directory is always deleted before it is opened again. Lookups are safe on any
+/// thread.
 public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRegistry.class);
-    private static final int PARTITIONS_OF_A_STEP = 100;
+    private static final int PARTITIONS_PER_STEP = 100;
 
     private final int nodeId;
     private final LogStore store;
@@ -53,15 +54,15 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private final Map<TopicIdPartition, Partition> partitions = new ConcurrentHashMap<>();
     private final RoleAssigner roles = new RoleAssigner();
     private final PartitionMaintenance maintenance;
-    private final ReplicaOpener opening;
-    /// Completes when every image told so far has been carried out.
+    private final ReplicaOpener opener;
+    /// Completes when every image received so far has been applied.
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
-    private final OfflineReplicas givenUp;
+    private final OfflineReplicas offline;
     private final DeletedTopicNames formerTopics = new DeletedTopicNames();
 
-    /// `lanes` makes a lane by its name; `workers` may block on the disk. `maxLagMs`: `replica.lag.time.max.ms`.
-    /// `memory` has the pools that count and limit the producers and the indexes of all replicas.
+    /// `lanes` creates a lane with the given name, and `workers` may block on the disk. `maxLagMs` is
+    /// `replica.lag.time.max.ms`. `memory` provides the pools for the producers and indexes of all replicas.
     public PartitionRegistry(
             int nodeId,
             LogStore store,
@@ -77,9 +78,9 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         this.workers = workers;
         this.wallClock = wallClock;
         this.settings = settings;
-        this.givenUp = new OfflineReplicas(
-                nodeId, store, wallClock, new OfThisNode(), lanes.apply("replicas that are given up"));
-        this.opening = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, givenUp, memory);
+        this.offline =
+                new OfflineReplicas(nodeId, store, wallClock, new RegistryAccess(), lanes.apply("offline replicas"));
+        this.opener = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, offline, memory);
         this.maintenance = new PartitionMaintenance(store, all(), memory.apply(MemoryKind.PRODUCERS));
     }
 
@@ -104,12 +105,12 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         roles.addListener(listener);
     }
 
-    /// Follows `metadata` from when it shows that this process has registered, as `nodeEpoch`. Completes when what is
-    /// assigned here then is open.
+    /// Starts following `metadata` once it shows this process's registration, `nodeEpoch`. Completes when the
+    /// replicas assigned at that point are open.
     ///
-    /// Not before: by the metadata that was on the disk the process before may still lead. This one may have lost
-    /// the end of its log, and would give its offsets away a second time in the same leader epoch; then replicas
-    /// differ and nobody can see it. A registration ends every epoch in which the node led.
+    /// Starting earlier is unsafe. The stored metadata may still list this node as a leader, although it may have
+    /// lost the end of its log. It would then assign the same offsets twice in one leader epoch, and the replicas
+    /// would diverge undetectably. A registration ends every epoch in which the node was the leader.
     public CompletableFuture<Void> enter(AppliedImage metadata, long nodeEpoch) {
         return metadata.published(image -> isRegistered(image, nodeEpoch))
                 .thenComposeAsync(_ -> follow(metadata), workers);
@@ -125,10 +126,10 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();
     }
 
-    /// The image that was told last: what the workers bring the replicas to.
+    /// The most recent image, which the workers bring the replicas in line with.
     private volatile ClusterImage latest = ClusterImage.EMPTY;
 
-    /// Replicas that are open hear of their new roles at once: a fail-over does not wait for somebody's new topic.
+    /// Open replicas get their new roles immediately, so that a failover does not wait for a topic to be created.
     @Override
     public void onImage(ImageDelta delta) {
         latest = delta.after();
@@ -148,15 +149,15 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             }
         }
         if (steps.isEmpty()) return;
-        enqueue(() -> carryOut(steps));
+        enqueue(() -> apply(steps));
     }
 
-    /// One step after the other, on the workers.
+    /// Runs `step` on the workers after all earlier steps.
     private synchronized void enqueue(Supplier<CompletableFuture<Void>> step) {
         settled = settled.thenComposeAsync(_ -> step.get(), workers);
     }
 
-    /// What an image asks of the disk: for the workers, in the order of the images.
+    /// The disk work that one image requires.
     private static final class Steps {
         final List<Partition> closed = new ArrayList<>();
         final SortedMap<Uuid, List<Integer>> opened = new TreeMap<>();
@@ -174,7 +175,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             TopicIdPartition id = new TopicIdPartition(topic.id(), index, topic.name());
             boolean here = state.replicas().contains(nodeId);
             Partition partition = here ? partitions.get(id) : partitions.remove(id);
-            if (partition != null) roles.tell(partition, state);
+            if (partition != null) roles.assign(partition, state);
             if (partition == null && here) absent.add(index);
             if (partition != null && !here) steps.closed.add(partition);
         }
@@ -191,19 +192,19 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         }
     }
 
-    private CompletableFuture<Void> carryOut(Steps steps) {
+    private CompletableFuture<Void> apply(Steps steps) {
         List<CompletableFuture<Void>> closing = new ArrayList<>();
         for (Partition partition : steps.closed) closing.add(delete(partition));
-        // The same directory may be opened again.
+        // Delete first, because the same directory may be opened again.
         return allOf(closing).thenComposeAsync(_ -> openAndConfigure(steps), workers);
     }
 
     private CompletableFuture<Void> openAndConfigure(Steps steps) {
         List<CompletableFuture<Void>> running = new ArrayList<>();
         steps.opened.forEach((topic, indexes) -> {
-            // In parts, so that all workers open the logs of one large topic.
-            for (int from = 0; from < indexes.size(); from += PARTITIONS_OF_A_STEP) {
-                List<Integer> part = indexes.subList(from, Math.min(from + PARTITIONS_OF_A_STEP, indexes.size()));
+            // Split a large topic, so that all workers open its logs.
+            for (int from = 0; from < indexes.size(); from += PARTITIONS_PER_STEP) {
+                List<Integer> part = indexes.subList(from, Math.min(from + PARTITIONS_PER_STEP, indexes.size()));
                 running.add(onWorker(() -> open(topic, part)));
             }
         });
@@ -230,22 +231,23 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             TopicIdPartition id = new TopicIdPartition(topicId, index, topic.name());
             if (partitions.containsKey(id) || !isHere(id)) continue;
             try {
-                if (givenUp.staysClosed(id)) continue;
-                Optional<Partition> partition = opening.open(id, topicSettings, formerTopics.contains(id.topic()));
+                if (offline.staysClosed(id)) continue;
+                Optional<Partition> partition = opener.open(id, topicSettings, formerTopics.contains(id.topic()));
                 if (partition.isEmpty()) continue;
                 partitions.put(id, partition.get());
-                givenUp.remove(id);
+                offline.remove(id);
                 afterOpening(partition.get());
             } catch (LogFailure failure) {
-                givenUp.addUnreadable(id, failure);
+                offline.addUnreadable(id, failure);
             }
         }
     }
 
-    /// The metadata may have gone on meanwhile, and who told the replicas of it may not have found this one.
+    /// Applies the latest assignment, because an image that arrived while the log was opening did not find this
+    /// replica.
     private void afterOpening(Partition partition) {
         Optional<PartitionImage> state = assigned(partition.id());
-        if (state.isPresent()) roles.tell(partition, state.get());
+        if (state.isPresent()) roles.assign(partition, state.get());
         else if (partitions.remove(partition.id(), partition)) delete(partition).join();
     }
 
@@ -276,15 +278,13 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         }
     }
 
-    /// Completes when the replica's files are gone, or stay because the disk refuses.
+    /// Completes when the replica's files are deleted, or deleting them has failed.
     private CompletableFuture<Void> delete(Partition partition) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         PartitionMaintenance.onLane(
-                partition,
-                "the files of a replica that is not wanted stay behind; the next start sets them aside",
-                () -> {
+                partition, "could not delete the files of a removed replica; the next start quarantines them", () -> {
                     partition.delete();
-                    // Written down at once only where another log may come in its place: that costs a sync.
+                    // Updating the checkpoint now costs an fsync, and is needed only if the replica can come back.
                     if (latest.topic(partition.id().topicId()).isEmpty()) store.dropHighWatermark(partition.id());
                     else store.forgetHighWatermark(partition.id());
                 });
@@ -294,28 +294,28 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
 
     // ---- Lost replicas ----
 
-    /// From now on lost replicas are told by `report`, as this node's registration is in the image. Completes when the
-    /// metadata counts on none of them: then this node may be counted on.
+    /// Starts reporting lost replicas through `report`. Call it once this node's registration is in the image.
+    /// Completes when the metadata relies on none of them, after which the node may be unfenced.
     public CompletableFuture<Void> reportLost(LossReport report) {
-        return givenUp.report(report);
+        return offline.report(report);
     }
 
-    /// Replicas that are assigned here and that nobody is served from.
+    /// The number of replicas that are assigned to this node but offline.
     public int offlineCount() {
-        return givenUp.count();
+        return offline.count();
     }
 
-    /// Looks for replicas whose directory has gone, or in which a read found damage, and tries again to open those
-    /// that could not be read; on the calling thread, a background one. Often: followers can not read from such a
-    /// leader, and leave the in-sync set when they are behind for too long. The last one in sync goes on, with the
-    /// files that it has open.
+    /// Takes offline the replicas whose directory has disappeared or in which a read has found damage, and retries
+    /// opening the unreadable ones. Runs on the calling background thread. Call it often: followers cannot fetch
+    /// from such a leader, and would eventually leave the ISR. The last ISR member keeps serving from the files
+    /// that it has open.
     public void checkForLostReplicas() {
-        givenUp.tryUnreadable();
-        givenUp.lookAt(partitions.values());
+        offline.tryUnreadable();
+        offline.findLost(partitions.values());
     }
 
-    /// What is done with a replica's log when it is given up.
-    private final class OfThisNode implements OfflineReplicas.Registry {
+    /// The registry as [OfflineReplicas] uses it.
+    private final class RegistryAccess implements OfflineReplicas.Registry {
         @Override
         public Optional<PartitionImage> assigned(TopicIdPartition id) {
             return PartitionRegistry.this.assigned(id);
@@ -352,7 +352,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         }
     }
 
-    /// Puts partitions aside that lie on this disk but that the metadata does not know, or has elsewhere.
+    /// Quarantines the partitions on this disk that the metadata does not assign to this node.
     private void quarantineStrays(ClusterImage image) {
         for (StoredPartition stored : store.stored()) {
             Uuid topicId = stored.topicId();
@@ -366,18 +366,18 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             if (known) continue;
             LOG.atWarn()
                     .addKeyValue("partition", stored)
-                    .log("the metadata has no replica of this partition here; set aside");
+                    .log("the metadata assigns no replica of this partition to this node; quarantining its directory");
             store.quarantine(topicId, stored.partition(), wallClock.nowMs());
         }
     }
 
-    /// Stops leading everywhere and closes all logs. Returns when they are closed.
+    /// Ends all roles and closes all logs. Returns when they are closed.
     @Override
     public void close() {
         closeAll().join();
     }
 
-    /// The same for who can't wait: completes when the logs are closed.
+    /// Like [#close()], but asynchronous.
     public CompletableFuture<Void> closeAll() {
         List<CompletableFuture<Void>> closing = new ArrayList<>();
         for (Partition partition : partitions.values()) {

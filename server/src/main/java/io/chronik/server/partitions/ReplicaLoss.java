@@ -5,18 +5,18 @@ import io.chronik.log.read.LogView;
 import io.chronik.metadata.PartitionImage;
 import java.util.List;
 
-/// What a replica no longer has, or does not give, of what it once had. Pure.
+/// How much of its data a replica has lost.
 enum ReplicaLoss {
     NONE,
-    /// Perhaps nothing: the disk does not let its log be opened.
+    /// The log cannot be opened. Its data may be intact.
     UNREADABLE,
-    /// Some ranges can't be read.
+    /// Some ranges are damaged.
     PARTS,
-    /// All of it, or its end.
+    /// Committed records are missing at the end of the log, or the whole log is gone.
     COMMITTED;
 
-    /// `committed`: what this disk once had for sure. Without fsync a power cut may take the end of a log, as it
-    /// may with Kafka: then only an empty one is lost.
+    /// `committed` is the checkpointed high watermark. Without fsync, a power failure can lose the end of a log, as
+    /// in Kafka, so such a log is considered lost only if it is empty.
     static ReplicaLoss of(LogView log, long committed, Durability durability) {
         boolean empty = log.sizeBytes() == 0;
         boolean ends = committed > log.endOffset() && (empty || durability == Durability.FSYNC);
@@ -24,11 +24,10 @@ enum ReplicaLoss {
         return log.damaged() ? PARTS : NONE;
     }
 
-    /// Whether the replica is given up, so that others lead; what is lost is filled again by them. The only one that
-    /// there is, or that is in
-    /// sync, serves the parts that it still has; but if nothing or not the end is left, nobody leads rather than
-    /// this one.
-    boolean givenUp(int node, PartitionImage state) {
+    /// Whether the replica must go offline, so that another one leads and it is copied again. A partition's only
+    /// replica never does. The last ISR member keeps serving if only some ranges are damaged. If it has lost
+    /// committed records at the end, the partition stays without a leader instead.
+    boolean goesOffline(int node, PartitionImage state) {
         if (this == NONE || state.replicas().size() == 1) return false;
         return this == COMMITTED || !state.isr().equals(List.of(node));
     }

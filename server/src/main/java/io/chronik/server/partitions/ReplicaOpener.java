@@ -15,9 +15,9 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the replicas that are assigned to this node; blocks on the disk.
+/// Opens the replicas that are assigned to this node. Blocks on the disk.
 ///
-/// `lanes` makes a lane by its name. `maxLagMs`: `replica.lag.time.max.ms`.
+/// `lanes` creates a lane with the given name. `maxLagMs` is `replica.lag.time.max.ms`.
 record ReplicaOpener(
         int nodeId,
         LogStore store,
@@ -25,22 +25,22 @@ record ReplicaOpener(
         WallClock wallClock,
         PartitionPeers peers,
         long maxLagMs,
-        OfflineReplicas givenUp,
+        OfflineReplicas offline,
         Function<MemoryKind, MemoryPool> memory) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaOpener.class);
 
     record Settings(LogSettings log, int minInSync) {}
 
-    /// Empty when the replica is lost. `replacesFormer`: there was another topic of this name.
+    /// Empty if the replica is lost. `replacesFormer` means that a topic of the same name was deleted.
     Optional<Partition> open(TopicIdPartition id, Settings topicSettings, boolean replacesFormer) {
         PartitionLog log = store.openOrCreate(id, topicSettings.log(), wallClock.nowMs());
         if (replacesFormer) log.admitFormerProducers();
         ReplicaLoss loss = ReplicaLoss.of(
                 log.view(), store.writtenHighWatermark(id), topicSettings.log().durability());
         if (loss != ReplicaLoss.NONE) {
-            if (givenUp.isLost(id, loss)) {
+            if (offline.isLost(id, loss)) {
                 log.close();
-                givenUp.add(id, loss);
+                offline.add(id, loss);
                 return Optional.empty();
             }
             LOG.atError()

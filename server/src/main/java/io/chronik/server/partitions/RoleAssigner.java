@@ -6,8 +6,8 @@ import io.chronik.replication.Partition;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Tells replicas what the metadata has made of them, and those who follow leaderships what came of it; on the
-/// replicas' lanes.
+/// Passes assignments from the metadata to the replicas, and notifies the [LeadershipListener]s of each new leader
+/// epoch. Both happen on the replica's lane.
 final class RoleAssigner {
     private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -15,7 +15,7 @@ final class RoleAssigner {
         listeners.add(listener);
     }
 
-    void tell(Partition partition, PartitionImage state) {
+    void assign(Partition partition, PartitionImage state) {
         Assignment assignment = new Assignment(
                 state.replicas(),
                 state.isr(),
@@ -34,7 +34,7 @@ final class RoleAssigner {
         });
     }
 
-    /// The replica is none any more.
+    /// The replica has been removed from this node or has gone offline.
     void end(Partition partition) {
         partition.lane().execute(() -> {
             int endedEpoch = partition.view().leaderEpoch() + 1;

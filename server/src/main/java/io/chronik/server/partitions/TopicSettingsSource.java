@@ -3,7 +3,7 @@ package io.chronik.server.partitions;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 
-/// What applies to a topic after all overrides and defaults.
+/// The effective configs of a topic, after all defaults and overrides.
 public interface TopicSettingsSource {
     LogSettings logSettings(ClusterImage image, String topic);
 

@@ -1,7 +1,7 @@
 package io.chronik.server.replica;
 
-/// So many bytes a second, of which up to one second's worth may be saved. Whoever asks may take more than is left, as
-/// nobody knows beforehand how much comes; then nothing is left until that is made up for. Pure; one owner.
+/// A token bucket for bytes, with a burst of one second. A caller may take more than is available, because the size
+/// of a fetch is not known in advance. The bucket is then empty until the debt is repaid. Not thread-safe.
 final class ByteRateLimiter {
     private static final double MS_PER_SECOND = 1_000;
 
@@ -9,14 +9,14 @@ final class ByteRateLimiter {
     private double left;
     private long nowMs;
 
-    /// Full at `nowMs`.
+    /// Starts full at `nowMs`.
     ByteRateLimiter(long bytesPerSecond, long nowMs) {
         this.bytesPerMs = (double) bytesPerSecond / MS_PER_SECOND;
         this.left = (double) bytesPerSecond;
         this.nowMs = nowMs;
     }
 
-    /// What was taken too much counts on, at the new rate.
+    /// Any debt is kept, and is repaid at the new rate.
     void setRate(long bytesPerSecond, long atMs) {
         advance(atMs);
         bytesPerMs = (double) bytesPerSecond / MS_PER_SECOND;
@@ -33,7 +33,7 @@ final class ByteRateLimiter {
         left -= bytes;
     }
 
-    /// How long nothing will be left, when nothing more is taken.
+    /// How long the bucket stays empty if nothing more is taken.
     long usedUpForMs(long atMs) {
         if (!isUsedUp(atMs)) return 0;
         return bytesPerMs == 0 ? Long.MAX_VALUE : (long) (Math.floor(-left / bytesPerMs) + 1);

@@ -2,7 +2,7 @@ package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
 
-/// Something that the owner of a lane does soon, and once, however often it was asked to meanwhile. On that lane.
+/// A task that runs once on a lane, however often it is requested while it is pending. Used only on that lane.
 final class CoalescedTask {
     private final Lane lane;
     private final Runnable event = this::run;
@@ -14,7 +14,7 @@ final class CoalescedTask {
         this.work = work;
     }
 
-    /// Behind what is already on its way to the lane.
+    /// Runs the task after the events that are already queued on the lane.
     void runNext() {
         if (due) return;
         due = true;

@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the leaders of this node ask the controller for: other in-sync sets, gathered into one request at a time. One
-/// owner on its lane.
+/// Sends the ISR changes that this node's leaders propose to the controller. They are batched into one
+/// AlterPartition request at a time. Owned by its own lane.
 public final class IsrProposals {
     private static final Logger LOG = LoggerFactory.getLogger(IsrProposals.class);
     private static final int GATHER_MS = 2;
     private static final int MAX_PARTITIONS = 1_000;
     private static final int TIMEOUT_MS = 5_000;
 
-    /// A partition that was not given what it asked for does not ask again before.
+    /// An unsuccessful outcome is delivered after this delay, so that the partition does not retry immediately.
     private static final int PAUSE_MS = 100;
 
-    /// `inSync`: how many were, when this was proposed.
+    /// `isr` is the partition's ISR at the time of the proposal.
     private record Pending(Partition partition, IsrProposal proposal, List<Integer> isr) {}
 
     private final int self;
@@ -45,13 +45,13 @@ public final class IsrProposals {
     private final Lane lane;
     private final ReplicationMeter meter;
 
-    /// Bounded by the partitions led here: each has one proposal at a time.
+    /// Bounded by the number of partitions that this node leads, since each has one proposal at a time.
     private final Queue<Pending> queue = new ArrayDeque<>();
 
     private boolean gathering;
-    private boolean underWay;
+    private boolean inFlight;
 
-    /// `nodeEpoch`: of this node's registration.
+    /// `nodeEpoch` supplies this node's broker epoch.
     public IsrProposals(
             int self, LongSupplier nodeEpoch, ControllerChannel controller, Lane lane, ReplicationMeter meter) {
         this.self = self;
@@ -61,7 +61,7 @@ public final class IsrProposals {
         this.meter = meter;
     }
 
-    /// Any thread. Answered on the partition's lane, once.
+    /// Any thread. The outcome is delivered once, on the partition's lane.
     public void propose(Partition partition, IsrProposal proposal) {
         List<Integer> isr = partition.view().assignment().isr();
         lane.execute(() -> {
@@ -71,7 +71,7 @@ public final class IsrProposals {
     }
 
     private void gather() {
-        if (gathering || underWay || queue.isEmpty()) return;
+        if (gathering || inFlight || queue.isEmpty()) return;
         if (queue.size() >= MAX_PARTITIONS) {
             send();
             return;
@@ -79,23 +79,24 @@ public final class IsrProposals {
         gathering = true;
         lane.after(GATHER_MS, () -> {
             gathering = false;
-            if (!underWay && !queue.isEmpty()) send();
+            if (!inFlight && !queue.isEmpty()) send();
         });
     }
 
     private void send() {
-        Map<ReplicaKey, Pending> asked = takeBatch();
-        underWay = true;
+        Map<ReplicaKey, Pending> pending = takeBatch();
+        inFlight = true;
         AlterPartitionRequest.Builder request = new AlterPartitionRequest.Builder(new AlterPartitionRequestData()
                 .setBrokerId(self)
                 .setBrokerEpoch(nodeEpoch.getAsLong())
-                .setTopics(topics(asked)));
+                .setTopics(topics(pending)));
         var _ = controller
                 .send(request, TIMEOUT_MS, AlterPartitionResponse.class)
-                .whenComplete((response, failure) -> lane.execute(() -> onAnswer(asked, response, failure)));
+                .whenComplete((response, failure) -> lane.execute(() -> onResponse(pending, response, failure)));
     }
 
-    /// At most one proposal of a partition: a second one, of a later leader epoch, goes into the next request.
+    /// A request has at most one proposal per partition. A second one, from a later leader epoch, waits for the
+    /// next request.
     private Map<ReplicaKey, Pending> takeBatch() {
         Map<ReplicaKey, Pending> batch = new LinkedHashMap<>();
         List<Pending> later = new ArrayList<>();
@@ -109,13 +110,13 @@ public final class IsrProposals {
 
     private List<TopicData> topics(Map<ReplicaKey, Pending> batch) {
         Map<Uuid, TopicData> topics = new LinkedHashMap<>();
-        batch.forEach((key, asked) -> topics.computeIfAbsent(key.topicId(), id -> new TopicData().setTopicId(id))
+        batch.forEach((key, pending) -> topics.computeIfAbsent(key.topicId(), id -> new TopicData().setTopicId(id))
                 .partitions()
                 .add(new PartitionData()
                         .setPartitionIndex(key.partition())
-                        .setLeaderEpoch(asked.proposal.leaderEpoch())
-                        .setPartitionEpoch(asked.proposal.partitionEpoch())
-                        .setNewIsrWithEpochs(members(asked.proposal))));
+                        .setLeaderEpoch(pending.proposal.leaderEpoch())
+                        .setPartitionEpoch(pending.proposal.partitionEpoch())
+                        .setNewIsrWithEpochs(members(pending.proposal))));
         return new ArrayList<>(topics.values());
     }
 
@@ -128,40 +129,41 @@ public final class IsrProposals {
         return members;
     }
 
-    private void onAnswer(
+    private void onResponse(
             Map<ReplicaKey, Pending> batch, @Nullable AlterPartitionResponse response, @Nullable Throwable failure) {
-        underWay = false;
+        inFlight = false;
         if (response == null) {
             LOG.atWarn()
                     .addKeyValue("partitions", batch.size())
                     .addKeyValue("cause", String.valueOf(failure))
-                    .log("no answer to proposed in-sync sets");
+                    .log("no response from the controller to proposed ISR changes; retrying");
         } else {
             for (AlterPartitionResponseData.TopicData topic : response.data().topics()) {
-                for (AlterPartitionResponseData.PartitionData answer : topic.partitions()) {
-                    Pending asked = batch.remove(new ReplicaKey(topic.topicId(), answer.partitionIndex()));
-                    if (asked != null) onAnswer(asked, answer);
+                for (AlterPartitionResponseData.PartitionData result : topic.partitions()) {
+                    Pending pending = batch.remove(new ReplicaKey(topic.topicId(), result.partitionIndex()));
+                    if (pending != null) onResponse(pending, result);
                 }
             }
         }
-        for (Pending asked : batch.values()) tellLater(asked, new IsrProposalResult.Unknown());
+        for (Pending pending : batch.values()) deliverLater(pending, new IsrProposalResult.Unknown());
         gather();
     }
 
-    private void onAnswer(Pending asked, AlterPartitionResponseData.PartitionData answer) {
-        Errors error = Errors.forCode(answer.errorCode());
+    private void onResponse(Pending pending, AlterPartitionResponseData.PartitionData result) {
+        Errors error = Errors.forCode(result.errorCode());
         if (error == Errors.NONE) {
-            report(asked);
-            tell(asked, new IsrProposalResult.Committed(answer.partitionEpoch()));
+            report(pending);
+            deliver(pending, new IsrProposalResult.Committed(result.partitionEpoch()));
             return;
         }
-        // Ordinary for as many partitions as there are, when a node or a leadership goes: that is told once, elsewhere.
+        // Normal for many partitions at once when a node is fenced or leadership moves, which is logged elsewhere.
         LOG.atDebug()
-                .addKeyValue("partition", asked.partition.id())
-                .addKeyValue("isr", asked.proposal.isr())
+                .addKeyValue("partition", pending.partition.id())
+                .addKeyValue("isr", pending.proposal.isr())
                 .addKeyValue("error", error)
-                .log("the controller did not take a proposed in-sync set");
-        tellLater(asked, isCertain(error) ? new IsrProposalResult.Rejected(error) : new IsrProposalResult.Unknown());
+                .log("the controller rejected a proposed ISR change");
+        deliverLater(
+                pending, isCertain(error) ? new IsrProposalResult.Rejected(error) : new IsrProposalResult.Unknown());
     }
 
     /// A leader removes a follower only for lagging. The controller logs the other causes of a smaller ISR.
@@ -169,7 +171,9 @@ public final class IsrProposals {
         List<Integer> newIsr = committed.proposal.replicas();
         if (newIsr.size() < committed.isr.size()) meter.onIsrShrunk();
         if (newIsr.size() > committed.isr.size()) meter.onIsrExpanded();
-        List<Integer> removed = committed.isr.stream().filter(replica -> !newIsr.contains(replica)).toList();
+        List<Integer> removed = committed.isr.stream()
+                .filter(replica -> !newIsr.contains(replica))
+                .toList();
         if (removed.isEmpty()) return;
         LOG.atInfo()
                 .addKeyValue("partition", committed.partition.id())
@@ -178,18 +182,19 @@ public final class IsrProposals {
                 .log("ISR shrank: a follower did not catch up within replica.lag.time.max.ms");
     }
 
-    /// The channel may have sent a request twice, and then the answer is to the second. Where the epochs do not fit,
-    /// that may be because the first was committed: the metadata will tell. These errors come only after the epochs
-    /// were found to fit, so nothing on their basis was committed before, and nothing is sent again.
+    /// Whether the error proves that the proposal was not committed. The channel may have sent the request twice,
+    /// so an epoch mismatch can mean that the first attempt succeeded; only the metadata will tell. These two
+    /// errors are returned only after the epochs matched, so no earlier attempt was committed, and none will
+    /// follow.
     private static boolean isCertain(Errors error) {
         return error == Errors.INELIGIBLE_REPLICA || error == Errors.INVALID_REQUEST;
     }
 
-    private void tellLater(Pending asked, IsrProposalResult answer) {
-        lane.after(PAUSE_MS, () -> tell(asked, answer));
+    private void deliverLater(Pending pending, IsrProposalResult result) {
+        lane.after(PAUSE_MS, () -> deliver(pending, result));
     }
 
-    private static void tell(Pending asked, IsrProposalResult answer) {
-        asked.partition.lane().execute(() -> asked.partition.onIsrProposalResult(asked.proposal, answer));
+    private static void deliver(Pending pending, IsrProposalResult result) {
+        pending.partition.lane().execute(() -> pending.partition.onIsrProposalResult(pending.proposal, result));
     }
 }

@@ -8,13 +8,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 
-/// What a leader has answered about one partition, as its replica here takes it.
+/// Converts one partition of a leader's Fetch response into a [FetchResult].
 final class LeaderResponses {
     private static final int BATCH_LENGTH_END = 12;
 
     private LeaderResponses() {}
 
-    /// `point`: what was asked. Records stay in the frame that they came in.
+    /// `point` is the fetch that `data` responds to. The records are not copied out of the response's frame.
     static FetchResult of(FetchPoint point, PartitionData data) {
         long id = point.fetchId();
         Errors error = Errors.forCode(data.errorCode());
@@ -32,17 +32,17 @@ final class LeaderResponses {
         return new FetchResult.Records(id, records, data.highWatermark(), data.logStartOffset());
     }
 
-    /// A leader that was deposed while it sent from a file may have sent what a later leader wrote to that file: at
-    /// these offsets it is no continuation of what this follower has.
+    /// A leader that was deposed during a sendfile may have sent records that it wrote to the same file later, as a
+    /// follower of its successor. Those do not continue this follower's log.
     ///
-    /// baseOffset int64 | batchLength int32 | partitionLeaderEpoch int32 | ...
+    ///     baseOffset int64 | batchLength int32 | partitionLeaderEpoch int32 | ...
     private static boolean isOfLaterEpoch(MemoryRecords records, int leaderEpoch) {
         ByteBuffer batches = records.buffer();
         int at = batches.position();
         while (batches.limit() - at >= BATCH_LENGTH_END + Integer.BYTES) {
             if (batches.getInt(at + BATCH_LENGTH_END) > leaderEpoch) return true;
             int batchLength = batches.getInt(at + BATCH_LENGTH_END - Integer.BYTES);
-            if (batchLength <= 0 || batchLength > batches.limit() - at) return false; // The log refuses it.
+            if (batchLength <= 0 || batchLength > batches.limit() - at) return false; // The log rejects it.
             at += BATCH_LENGTH_END + batchLength;
         }
         return false;

@@ -11,46 +11,46 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 
-/// What a follower waits for in one partition, and what is known of the answer. Two are never the same.
+/// One partition's fetch in a follower's session, on the leader. Compared by identity.
 final class PartitionFetch {
     final WatchedPartition watched;
     final FollowerPosition position;
     private final int maxBytes;
 
-    /// What the follower knows already.
+    /// The high watermark that the follower already knows.
     private final long highWatermark;
 
-    PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition asked) {
+    PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition requested) {
         this.watched = watched;
         this.position = new FollowerPosition(
                 replica,
                 nodeEpoch,
-                asked.currentLeaderEpoch(),
-                asked.fetchOffset(),
-                asked.lastFetchedEpoch(),
-                asked.logStartOffset());
-        this.maxBytes = asked.partitionMaxBytes();
-        this.highWatermark = asked.highWatermark();
+                requested.currentLeaderEpoch(),
+                requested.fetchOffset(),
+                requested.lastFetchedEpoch(),
+                requested.logStartOffset());
+        this.maxBytes = requested.partitionMaxBytes();
+        this.highWatermark = requested.highWatermark();
     }
 
     int maxBytes() {
         return maxBytes;
     }
 
-    /// Whether there is something that the follower waits for: records, or another leader.
+    /// Whether the fetch should be completed now, because there are new records or the leadership has changed.
     boolean isDue(PartitionView view) {
         return !view.leading()
                 || view.leaderEpoch() != position.leaderEpoch()
                 || view.log().endOffset() > position.fetchOffset();
     }
 
-    /// Whether there is something to tell, although no records.
+    /// Whether the high watermark or the log start offset has advanced beyond what the follower knows.
     boolean hasNews(PartitionView view) {
         return view.highWatermark() > highWatermark || view.log().startOffset() > position.logStartOffset();
     }
 
-    /// The answer that a check has given, unless it is to be read from the log.
-    Optional<PartitionData> refusal(FollowerCheck check) {
+    /// The response for a fetch that failed validation. Empty if records should be read from the log.
+    Optional<PartitionData> errorResponse(FollowerCheck check) {
         return switch (check) {
             case FollowerCheck.Serve _ -> Optional.empty();
             case FollowerCheck.Diverged(var end, var view) ->
@@ -63,7 +63,7 @@ final class PartitionFetch {
         };
     }
 
-    /// An answer without records.
+    /// A response without records.
     PartitionData from(PartitionView view) {
         return new PartitionData()
                 .setPartitionIndex(watched.key().partition())

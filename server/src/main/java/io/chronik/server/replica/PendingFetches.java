@@ -13,11 +13,11 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// The follower's end of a fetch session: what its partitions have asked, what of it the leader has heard, and which
-/// question an answer is to. Pure, owned by its fetcher's lane.
+/// The follower's side of a replica fetch session: which fetches its partitions are waiting for, which of them the
+/// leader has received, and which one a response belongs to. It does no I/O and is owned by the fetcher's lane.
 ///
-/// Answers come in the order of the requests, and each is made of what the leader had heard up to that request. So what
-/// a request says counts for the answers from its own on, and for none before.
+/// Responses arrive in request order, and each reflects what the leader had received up to that request. The
+/// fetches of a request therefore apply to its own response and to later ones, never to earlier ones.
 final class PendingFetches {
     record Fetch(Partition partition, FetchPoint point) {
         ReplicaKey key() {
@@ -25,50 +25,50 @@ final class PendingFetches {
         }
     }
 
-    /// What one request says.
-    record Sent(List<Fetch> asked, List<ReplicaKey> forgotten) {}
+    /// The content of one request.
+    record Sent(List<Fetch> fetches, List<ReplicaKey> forgotten) {}
 
-    /// The newest question of each partition, until it is answered.
+    /// The latest fetch of each partition, until it has a result.
     private final Map<ReplicaKey, Fetch> newest = new LinkedHashMap<>();
 
     private final Map<ReplicaKey, Fetch> unsent = new LinkedHashMap<>();
-    /// Of the newest: those that the leader is not to hear yet.
+    /// The fetches that the throttle holds back.
     private final Map<ReplicaKey, Fetch> held = new LinkedHashMap<>();
 
-    private final Set<ReplicaKey> unforgotten = new LinkedHashSet<>();
-    private final Queue<Sent> underWay = new ArrayDeque<>();
+    private final Set<ReplicaKey> toForget = new LinkedHashSet<>();
+    private final Queue<Sent> inFlight = new ArrayDeque<>();
 
-    /// What the leader had heard, and not answered, when it made the last answer.
-    private final Map<ReplicaKey, Fetch> heard = new HashMap<>();
+    /// The fetches that the leader had received and not completed when it built the last response.
+    private final Map<ReplicaKey, Fetch> received = new HashMap<>();
 
-    void ask(Fetch question) {
-        ReplicaKey key = question.key();
-        newest.put(key, question);
-        unsent.put(key, question);
-        unforgotten.remove(key);
+    void add(Fetch fetch) {
+        ReplicaKey key = fetch.key();
+        newest.put(key, fetch);
+        unsent.put(key, fetch);
+        toForget.remove(key);
         held.remove(key);
     }
 
-    /// Keeps the question back until it is released; the leader forgets what it has heard of the partition. An answer
-    /// that is on its way already counts.
-    void hold(Fetch question) {
-        ReplicaKey key = question.key();
-        boolean asked = newest.put(key, question) != null && unsent.remove(key) == null && !held.containsKey(key);
-        if (asked) unforgotten.add(key);
-        held.put(key, question);
+    /// Holds the fetch back until it is released, and removes the partition from the leader's session. A result
+    /// that is already on its way is still accepted.
+    void hold(Fetch fetch) {
+        ReplicaKey key = fetch.key();
+        boolean wasSent = newest.put(key, fetch) != null && unsent.remove(key) == null && !held.containsKey(key);
+        if (wasSent) toForget.add(key);
+        held.put(key, fetch);
     }
 
-    /// Keeps back what is asked now, as far as it is to be held.
-    void holdAsked(Predicate<Fetch> toBeHeld) {
-        for (Fetch question : List.copyOf(newest.values())) {
-            if (!held.containsKey(question.key()) && toBeHeld.test(question)) hold(question);
+    /// Holds back the current fetches that match `toBeHeld`.
+    void holdPending(Predicate<Fetch> toBeHeld) {
+        for (Fetch fetch : List.copyOf(newest.values())) {
+            if (!held.containsKey(fetch.key()) && toBeHeld.test(fetch)) hold(fetch);
         }
     }
 
-    /// Asks what is kept back, in its order, but for what is still to be held.
+    /// Releases the held fetches in order, except those that still match `toBeHeld`.
     void releaseHeld(Predicate<Fetch> toBeHeld) {
-        for (Fetch question : List.copyOf(held.values())) {
-            if (!toBeHeld.test(question)) ask(question);
+        for (Fetch fetch : List.copyOf(held.values())) {
+            if (!toBeHeld.test(fetch)) add(fetch);
         }
     }
 
@@ -76,55 +76,55 @@ final class PendingFetches {
         return !held.isEmpty();
     }
 
-    /// The partition does not wait any more.
+    /// The partition has stopped fetching.
     void stop(ReplicaKey key) {
         held.remove(key);
         unsent.remove(key);
-        if (newest.remove(key) != null) unforgotten.add(key);
+        if (newest.remove(key) != null) toForget.add(key);
     }
 
-    /// Nothing is asked.
+    /// Whether there are no fetches other than held ones.
     boolean isEmpty() {
         return newest.size() == held.size();
     }
 
-    boolean hasNews() {
-        return !unsent.isEmpty() || !unforgotten.isEmpty();
+    boolean hasChanges() {
+        return !unsent.isEmpty() || !toForget.isEmpty();
     }
 
-    int underWay() {
-        return underWay.size();
+    int inFlight() {
+        return inFlight.size();
     }
 
-    /// All news, as the next request says it.
+    /// Takes all changes since the last request, for the next one.
     Sent send() {
-        Sent sent = new Sent(List.copyOf(unsent.values()), List.copyOf(unforgotten));
+        Sent sent = new Sent(List.copyOf(unsent.values()), List.copyOf(toForget));
         unsent.clear();
-        unforgotten.clear();
-        underWay.add(sent);
+        toForget.clear();
+        inFlight.add(sent);
         return sent;
     }
 
-    /// The answer to the oldest request under way has come; its partitions follow.
-    void onAnswer() {
-        Sent answered = underWay.remove();
-        answered.forgotten.forEach(heard::remove);
-        for (Fetch question : answered.asked) heard.put(question.key(), question);
+    /// The response to the oldest in-flight request has arrived. Call [#complete] for each of its partitions next.
+    void onResponse() {
+        Sent sent = inFlight.remove();
+        sent.forgotten.forEach(received::remove);
+        for (Fetch fetch : sent.fetches) received.put(fetch.key(), fetch);
     }
 
-    /// What an answer about `key` is to: empty when nobody waits for it any more.
-    Optional<Fetch> answered(ReplicaKey key) {
-        Fetch question = heard.remove(key);
-        if (question == null || !newest.remove(key, question)) return Optional.empty();
+    /// The fetch that the response's entry for `key` belongs to. Empty if the partition no longer waits for it.
+    Optional<Fetch> complete(ReplicaKey key) {
+        Fetch fetch = received.remove(key);
+        if (fetch == null || !newest.remove(key, fetch)) return Optional.empty();
         held.remove(key);
-        return Optional.of(question);
+        return Optional.of(fetch);
     }
 
-    /// The session is gone: all that is not answered, and not held, is asked again.
+    /// The session is lost. All pending fetches that are not held are sent again.
     void restart() {
-        underWay.clear();
-        heard.clear();
-        unforgotten.clear();
+        inFlight.clear();
+        received.clear();
+        toForget.clear();
         unsent.clear();
         unsent.putAll(newest);
         unsent.keySet().removeAll(held.keySet());

@@ -1,10 +1,9 @@
 package io.chronik.server.replica;
 
-import io.chronik.log.read.ReadResult;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
-import io.chronik.log.read.OffsetOutOfRange;
+import io.chronik.log.read.ReadResult;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ErrorMapping;
@@ -22,23 +21,25 @@ import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 
-/// The questions of a session that can be answered, in the order in which they became so: whoever was answered comes
-/// back at the end. Belongs to the session's lane.
+/// The fetches of a session that are ready to be completed, in the order in which they became ready. A partition
+/// that has been served rejoins at the end, so none starves. Owned by the session's lane.
 final class ReadyFetches {
-    /// Of an answer's bytes, when both kinds wait: one fourth for partitions whose follower is not in sync.
+    /// When both kinds are waiting, a quarter of a response is reserved for partitions where the follower is not in
+    /// the ISR.
     private static final int CATCH_UP_SHARE = 4;
 
-    /// Refusals, and whatever else needs no reading.
+    /// Responses that need no read, such as errors.
     private final Map<ReplicaKey, PartitionData> decided = new LinkedHashMap<>();
 
     private final Deque<PartitionFetch> inSync = new ArrayDeque<>();
     private final Deque<PartitionFetch> catchingUp = new ArrayDeque<>();
-    /// Of followers that are not in sync, while the throttle has nothing left.
+    /// Fetches of replicas outside the ISR that the throttle holds back.
     private final Deque<PartitionFetch> held = new ArrayDeque<>();
 
     private final Set<PartitionFetch> queued = new LinkedHashSet<>();
 
-    /// Have news that is not worth an answer of its own.
+    /// Fetches that have only a new high watermark or log start offset, which does not justify an immediate
+    /// response.
     private final Set<PartitionFetch> news = new LinkedHashSet<>();
 
     private final ReplicationThrottle throttle;
@@ -51,24 +52,24 @@ final class ReadyFetches {
         decided.put(key, data);
     }
 
-    /// Another question takes the place of the one that was decided: the answer to that would be taken for one to this.
+    /// Drops a prepared response, because the follower would take it for the response to its newer fetch.
     void forget(ReplicaKey key) {
         decided.remove(key);
     }
 
-    void addDue(PartitionFetch question, boolean catchesUp, long nowMs) {
-        if (!queued.add(question)) return;
-        news.remove(question);
-        if (!catchesUp) inSync.add(question);
-        else if (throttle.holds(question.watched.key(), nowMs)) held.add(question);
-        else catchingUp.add(question);
+    void addDue(PartitionFetch fetch, boolean catchesUp, long nowMs) {
+        if (!queued.add(fetch)) return;
+        news.remove(fetch);
+        if (!catchesUp) inSync.add(fetch);
+        else if (throttle.holds(fetch.watched.key(), nowMs)) held.add(fetch);
+        else catchingUp.add(fetch);
     }
 
     boolean hasHeld() {
         return !held.isEmpty();
     }
 
-    /// What the throttle has held, which is to be added again.
+    /// Removes and returns the held fetches, for the caller to add again.
     List<PartitionFetch> takeHeld() {
         List<PartitionFetch> taken = List.copyOf(held);
         held.clear();
@@ -76,11 +77,11 @@ final class ReadyFetches {
         return taken;
     }
 
-    void addNews(PartitionFetch question) {
-        if (!queued.contains(question)) news.add(question);
+    void addNews(PartitionFetch fetch) {
+        if (!queued.contains(fetch)) news.add(fetch);
     }
 
-    /// Something that should not wait.
+    /// Whether anything should be sent immediately.
     boolean hasDue() {
         return !decided.isEmpty() || !inSync.isEmpty() || !catchingUp.isEmpty();
     }
@@ -89,68 +90,68 @@ final class ReadyFetches {
         return !news.isEmpty();
     }
 
-    /// Takes what one answer can hold. At least one batch, however large, when there is any.
+    /// Takes as much as fits into one response. If there are records, at least one batch is included, however
+    /// large.
     List<FetchableTopicResponse> take(int maxBytes, long nowMs) {
-        Gathering gathering = new Gathering(nowMs);
-        decided.forEach(gathering::add);
+        ResponseBuilder response = new ResponseBuilder(nowMs);
+        decided.forEach(response::add);
         decided.clear();
         int reserved = catchingUp.isEmpty() ? 0 : maxBytes / CATCH_UP_SHARE;
-        gathering.readFrom(inSync, maxBytes - reserved, false);
-        gathering.readFrom(catchingUp, maxBytes, true);
-        for (PartitionFetch question : news) {
-            if (isCurrent(question))
-                gathering.answer(
-                        question, question.from(question.watched.partition().view()));
+        response.readFrom(inSync, maxBytes - reserved, false);
+        response.readFrom(catchingUp, maxBytes, true);
+        for (PartitionFetch fetch : news) {
+            if (isCurrent(fetch))
+                response.complete(fetch, fetch.from(fetch.watched.partition().view()));
         }
         news.clear();
-        return gathering.topics();
+        return response.topics();
     }
 
-    private static boolean isCurrent(PartitionFetch question) {
-        return question.watched.current == question;
+    private static boolean isCurrent(PartitionFetch fetch) {
+        return fetch.watched.current == fetch;
     }
 
-    private final class Gathering {
+    private final class ResponseBuilder {
         private final Map<Uuid, FetchableTopicResponse> topics = new LinkedHashMap<>();
         private final long nowMs;
         private int bytes;
 
-        Gathering(long nowMs) {
+        ResponseBuilder(long nowMs) {
             this.nowMs = nowMs;
         }
 
         void readFrom(Deque<PartitionFetch> ready, int endBytes, boolean throttled) {
             while (!ready.isEmpty() && (bytes < endBytes || bytes == 0)) {
-                PartitionFetch question = ready.peek();
-                ReplicaKey key = question.watched.key();
+                PartitionFetch fetch = ready.peek();
+                ReplicaKey key = fetch.watched.key();
                 if (throttled && throttle.holds(key, nowMs)) {
                     held.add(ready.remove());
                     continue;
                 }
-                if (isCurrent(question)) {
-                    PartitionData data = read(question, Math.max(0, endBytes - bytes), bytes == 0);
+                if (isCurrent(fetch)) {
+                    PartitionData data = read(fetch, Math.max(0, endBytes - bytes), bytes == 0);
                     int size = data.records() == null ? 0 : data.records().sizeInBytes();
-                    boolean noRoom = size == 0 && bytes > 0 && isAnswerWithout(data, question);
+                    boolean noRoom = size == 0 && bytes > 0 && omitsRecords(data, fetch);
                     if (noRoom) return;
                     bytes += size;
                     if (throttled) throttle.onCopied(key, size, nowMs);
-                    answer(question, data);
+                    complete(fetch, data);
                 }
                 ready.remove();
-                queued.remove(question);
+                queued.remove(fetch);
             }
         }
 
-        /// Records are there, and were not given.
-        private boolean isAnswerWithout(PartitionData data, PartitionFetch question) {
+        /// Whether the partition has records that `data` does not include.
+        private boolean omitsRecords(PartitionData data, PartitionFetch fetch) {
             return data.errorCode() == Errors.NONE.code()
-                    && question.isDue(question.watched.partition().view());
+                    && fetch.isDue(fetch.watched.partition().view());
         }
 
-        void answer(PartitionFetch question, PartitionData data) {
-            question.watched.current = null;
-            question.watched.onAnswered();
-            add(question.watched.key(), data);
+        void complete(PartitionFetch fetch, PartitionData data) {
+            fetch.watched.current = null;
+            fetch.watched.onCompleted();
+            add(fetch.watched.key(), data);
         }
 
         void add(ReplicaKey key, PartitionData data) {
@@ -164,19 +165,19 @@ final class ReadyFetches {
         }
     }
 
-    private static PartitionData read(PartitionFetch question, int leftBytes, boolean atLeastOne) {
-        PartitionView view = question.watched.partition().view();
-        if (!view.leading()) return question.failed(Errors.NOT_LEADER_OR_FOLLOWER);
-        if (view.leaderEpoch() != question.position.leaderEpoch()) return question.failed(Errors.FENCED_LEADER_EPOCH);
+    private static PartitionData read(PartitionFetch fetch, int leftBytes, boolean atLeastOne) {
+        PartitionView view = fetch.watched.partition().view();
+        if (!view.leading()) return fetch.failed(Errors.NOT_LEADER_OR_FOLLOWER);
+        if (view.leaderEpoch() != fetch.position.leaderEpoch()) return fetch.failed(Errors.FENCED_LEADER_EPOCH);
         LogView log = view.log();
         try {
-            int maxBytes = Math.min(leftBytes, question.maxBytes());
-            return switch (log.tryRead(question.position.fetchOffset(), log.endOffset(), maxBytes, atLeastOne)) {
-                case LogSlice slice -> question.from(view).setRecords(SliceRecords.orEmpty(slice));
-                case ReadResult.OutOfRange _ -> question.outOfRange(log.startOffset(), log.endOffset());
+            int maxBytes = Math.min(leftBytes, fetch.maxBytes());
+            return switch (log.tryRead(fetch.position.fetchOffset(), log.endOffset(), maxBytes, atLeastOne)) {
+                case LogSlice slice -> fetch.from(view).setRecords(SliceRecords.orEmpty(slice));
+                case ReadResult.OutOfRange _ -> fetch.outOfRange(log.startOffset(), log.endOffset());
             };
         } catch (LogDamaged | LogFailure failure) {
-            return question.failed(ErrorMapping.of(failure));
+            return fetch.failed(ErrorMapping.of(failure));
         }
     }
 }

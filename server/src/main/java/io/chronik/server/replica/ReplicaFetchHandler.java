@@ -13,13 +13,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
 
-/// Fetch as followers send it, on the listener that nodes use among themselves: finds the session, and lets it answer.
+/// Handles followers' Fetch requests on the internal listener, by passing each to its [ReplicaSession].
 public final class ReplicaFetchHandler implements ApiHandler {
     private final Supplier<ClusterImage> image;
     private final ReplicaSessions sessions;
 
-    /// A follower that has not had all of a leader's log for `maxLagMs` leaves the in-sync set: one that waits for more
-    /// is seen often enough to stay. `throttle`: of what this node sends.
+    /// `maxLagMs` is `replica.lag.time.max.ms`. An idle follower's position is refreshed often enough to keep it in
+    /// the ISR. `throttle` limits what this node sends.
     public ReplicaFetchHandler(
             ReplicaLookup lookup,
             Supplier<ClusterImage> image,
@@ -35,16 +35,16 @@ public final class ReplicaFetchHandler implements ApiHandler {
     public void handle(ClientRequest request) {
         FetchRequest fetch = (FetchRequest) request.body();
         if (!fetch.isFromFollower()) {
-            ReplicaSession.refuse(request, Errors.INVALID_REQUEST);
+            ReplicaSession.reject(request, Errors.INVALID_REQUEST);
             return;
         }
         if (isOfEarlierProcess(fetch)) {
-            ReplicaSession.refuse(request, Errors.STALE_BROKER_EPOCH);
+            ReplicaSession.reject(request, Errors.STALE_BROKER_EPOCH);
             return;
         }
         switch (fetch.data().sessionEpoch()) {
-            // A session ends with its connection; fetches without one are for consumers.
-            case FetchMetadata.FINAL_EPOCH -> ReplicaSession.refuse(request, Errors.INVALID_FETCH_SESSION_EPOCH);
+            // Followers always use a session, and it ends with their connection.
+            case FetchMetadata.FINAL_EPOCH -> ReplicaSession.reject(request, Errors.INVALID_FETCH_SESSION_EPOCH);
             case FetchMetadata.INITIAL_EPOCH ->
                 pass(sessions.open(request, fetch), request, fetch, Errors.STALE_BROKER_EPOCH);
             default -> pass(sessions.find(fetch), request, fetch, Errors.FETCH_SESSION_ID_NOT_FOUND);
@@ -54,11 +54,12 @@ public final class ReplicaFetchHandler implements ApiHandler {
     private static void pass(
             Optional<ReplicaSession> session, ClientRequest request, FetchRequest fetch, Errors otherwise) {
         if (session.isPresent()) session.get().onRequest(request, fetch.data());
-        else ReplicaSession.refuse(request, otherwise);
+        else ReplicaSession.reject(request, otherwise);
     }
 
-    /// The node has registered again since: what the process before it has on its disk counts no more. An epoch that is
-    /// not known here yet is another matter: the controller looks at it before anything comes of it.
+    /// Whether the follower has registered again since it sent this fetch, so that its position is no longer valid.
+    /// A newer broker epoch than this node knows is accepted, because the controller checks it before any ISR
+    /// change.
     private boolean isOfEarlierProcess(FetchRequest fetch) {
         long registered =
                 image.get().node(fetch.replicaId()).map(NodeImage::epoch).orElse(-1L);

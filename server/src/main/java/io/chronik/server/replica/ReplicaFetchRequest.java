@@ -14,9 +14,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 
-/// A follower's Fetch. kafka-clients' own builder does not know the follower's high watermark (KIP-1166).
+/// Builds a follower's Fetch request. The builder in kafka-clients cannot set the follower's high watermark
+/// (KIP-1166).
 final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
-    /// The first that says which process of the follower asks (KIP-903).
+    /// The first version that has the follower's broker epoch (KIP-903).
     private static final short FIRST_VERSION = 15;
 
     private final FetchRequestData data;
@@ -36,18 +37,18 @@ final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
                 .setReplicaState(follower)
                 .setMaxWaitMs(settings.maxWaitMs())
                 .setMinBytes(1)
-                .setMaxBytes(settings.answerBytes())
+                .setMaxBytes(settings.responseBytes())
                 .setSessionId(sessionId)
                 .setSessionEpoch(sessionEpoch)
-                .setTopics(topics(sent.asked(), settings.partitionBytes()))
+                .setTopics(topics(sent.fetches(), settings.partitionBytes()))
                 .setForgottenTopicsData(forgotten(sent.forgotten())));
     }
 
-    private static List<FetchTopic> topics(List<PendingFetches.Fetch> asked, int partitionBytes) {
+    private static List<FetchTopic> topics(List<PendingFetches.Fetch> fetches, int partitionBytes) {
         Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
-        for (PendingFetches.Fetch question : asked) {
-            ReplicaKey key = question.key();
-            var point = question.point();
+        for (PendingFetches.Fetch fetch : fetches) {
+            ReplicaKey key = fetch.key();
+            var point = fetch.point();
             topics.computeIfAbsent(key.topicId(), id -> new FetchTopic().setTopicId(id))
                     .partitions()
                     .add(new FetchPartition()

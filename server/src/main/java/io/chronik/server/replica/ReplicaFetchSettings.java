@@ -1,10 +1,10 @@
 package io.chronik.server.replica;
 
-/// How followers fetch. A request waits at its leader for `maxWaitMs` (`replica.fetch.wait.max.ms`) when there is
-/// nothing for it; its answer has at most `answerBytes` of records (`replica.fetch.response.max.bytes`), and of one
-/// partition `partitionBytes` (`replica.fetch.max.bytes`), unless one batch alone is larger. After a failure a follower
-/// pauses for 20 ms, and twice as long after each failure that follows, up to `backoffMs`.
-public record ReplicaFetchSettings(int maxWaitMs, int partitionBytes, int answerBytes, int backoffMs) {
+/// How followers fetch. A request waits at the leader for up to `maxWaitMs` (`replica.fetch.wait.max.ms`). Its
+/// response has at most `responseBytes` of records (`replica.fetch.response.max.bytes`), and at most
+/// `partitionBytes` per partition (`replica.fetch.max.bytes`), unless a single batch is larger. After a failure the
+/// follower backs off for 20 ms, doubling with each further failure up to `backoffMs`.
+public record ReplicaFetchSettings(int maxWaitMs, int partitionBytes, int responseBytes, int backoffMs) {
     public static ReplicaFetchSettings defaults() {
         return new ReplicaFetchSettings(500, 1 << 20, 4 << 20, 500);
     }

@@ -17,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Fetches from one leader node for all partitions that follow it. One owner on its lane; partitions and the connection
-/// only post to it.
+/// Fetches from one leader node for all partitions that follow it. It is owned by its own lane, to which partitions
+/// and the connection post events.
 ///
 /// ```
-///   Opening ──session id──▶ Fetching (one request waits at the leader, a second brings what is new)
-///      ▲                        │ connection lost, session lost, refused
-///      └──────── pause ◀────────┘ then all that is not answered is asked again, in a new session
+///   Opening ──session id──▶ Fetching (one request waits at the leader, a second one brings new fetches)
+///      ▲                        │ connection lost, session lost, or request rejected
+///      └─────── backoff ◀───────┘ all pending fetches are then sent again in a new session
 /// ```
 final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final int FIRST_PAUSE_MS = 20;
 
-    /// On top of the wait at the leader: a connection that is silent for so long is given up.
-    private static final int SILENCE_MS = 3_000;
+    /// The request timeout is the wait at the leader plus this.
+    private static final int TIMEOUT_MARGIN_MS = 3_000;
 
     private final int self;
     private final int leader;
@@ -40,14 +40,14 @@ final class ReplicaFetcher {
     private final ReplicaFetchSettings settings;
     private final ReplicationMeter meter;
     private final ReplicationThrottle throttle;
-    private final PendingFetches questions = new PendingFetches();
-    /// What is on its way to this lane goes into the same request.
-    private final CoalescedTask news;
+    private final PendingFetches fetches = new PendingFetches();
+    /// Deferred, so that the fetches that are already queued on this lane go into the same request.
+    private final CoalescedTask sendTask;
     private final CoalescedTask release;
     private int sessionId = FetchMetadata.INVALID_SESSION_ID;
     private int sessionEpoch = FetchMetadata.INITIAL_EPOCH;
 
-    /// Answers to requests of an earlier session are nobody's.
+    /// Incremented for each session, so that responses from earlier sessions are dropped.
     private int session;
 
     private int pauseMs = FIRST_PAUSE_MS;
@@ -71,44 +71,44 @@ final class ReplicaFetcher {
         this.settings = settings;
         this.meter = meter;
         this.throttle = throttle;
-        this.news = new CoalescedTask(lane, this::sendNews);
+        this.sendTask = new CoalescedTask(lane, this::sendChanges);
         this.release = new CoalescedTask(lane, this::releaseHeld);
     }
 
-    /// Any thread, as all that is not private.
-    void ask(Partition partition, FetchPoint point) {
+    /// Like all non-private methods, may be called on any thread.
+    void fetch(Partition partition, FetchPoint point) {
         lane.execute(() -> {
-            PendingFetches.Fetch question = new PendingFetches.Fetch(partition, point);
-            if (isHeld(question)) questions.hold(question);
-            else questions.ask(question);
+            PendingFetches.Fetch pending = new PendingFetches.Fetch(partition, point);
+            if (isHeld(pending)) fetches.hold(pending);
+            else fetches.add(pending);
             releaseHeldLater();
-            news.runNext();
+            sendTask.runNext();
         });
     }
 
-    private boolean isHeld(PendingFetches.Fetch question) {
-        return throttle.holds(question.key(), lane.nowMs()) && !isInSync(question);
+    private boolean isHeld(PendingFetches.Fetch pending) {
+        return throttle.holds(pending.key(), lane.nowMs()) && !isInSync(pending);
     }
 
-    private boolean isInSync(PendingFetches.Fetch question) {
-        return question.partition().view().assignment().isr().contains(self);
+    private boolean isInSync(PendingFetches.Fetch pending) {
+        return pending.partition().view().assignment().isr().contains(self);
     }
 
     private void releaseHeldLater() {
-        if (!closed && questions.hasHeld()) release.runAfter(throttle.pauseMs(lane.nowMs()));
+        if (!closed && fetches.hasHeld()) release.runAfter(throttle.pauseMs(lane.nowMs()));
     }
 
     private void releaseHeld() {
-        questions.releaseHeld(this::isHeld);
+        fetches.releaseHeld(this::isHeld);
         releaseHeldLater();
-        news.runNext();
+        sendTask.runNext();
     }
 
     void stop(ReplicaKey key) {
         lane.execute(() -> {
-            questions.stop(key);
+            fetches.stop(key);
             meter.onStopped(key);
-            news.runNext();
+            sendTask.runNext();
         });
     }
 
@@ -119,71 +119,71 @@ final class ReplicaFetcher {
         });
     }
 
-    private void sendNews() {
+    private void sendChanges() {
         if (closed || paused) return;
-        // Until the leader has named the session there can be one request only.
+        // Until the leader has returned the session id, only one request can be in flight.
         int bound = sessionId == FetchMetadata.INVALID_SESSION_ID ? 1 : 2;
-        if (questions.underWay() >= bound) return;
-        boolean nobodyWaitsThere = questions.underWay() == 0 && !questions.isEmpty();
-        boolean tells = sessionId == FetchMetadata.INVALID_SESSION_ID ? !questions.isEmpty() : questions.hasNews();
-        if (nobodyWaitsThere || tells) send();
+        if (fetches.inFlight() >= bound) return;
+        boolean noRequestWaiting = fetches.inFlight() == 0 && !fetches.isEmpty();
+        boolean hasChanges = sessionId == FetchMetadata.INVALID_SESSION_ID ? !fetches.isEmpty() : fetches.hasChanges();
+        if (noRequestWaiting || hasChanges) send();
     }
 
     private void send() {
         ReplicaState follower = new ReplicaState().setReplicaId(self).setReplicaEpoch(nodeEpoch.getAsLong());
         ReplicaFetchRequest request =
-                ReplicaFetchRequest.of(questions.send(), follower, sessionId, sessionEpoch, settings);
+                ReplicaFetchRequest.of(fetches.send(), follower, sessionId, sessionEpoch, settings);
         sessionEpoch = FetchMetadata.nextEpoch(sessionEpoch);
         int sentIn = session;
         var _ = connection
-                .send(request, settings.maxWaitMs() + SILENCE_MS)
-                .whenComplete((answer, failure) -> lane.execute(() -> onAnswer(sentIn, answer, failure)));
+                .send(request, settings.maxWaitMs() + TIMEOUT_MARGIN_MS)
+                .whenComplete((response, failure) -> lane.execute(() -> onResponse(sentIn, response, failure)));
     }
 
-    private void onAnswer(int sentIn, @Nullable PeerResponse answer, @Nullable Throwable failure) {
-        if (answer == null) {
+    private void onResponse(int sentIn, @Nullable PeerResponse response, @Nullable Throwable failure) {
+        if (response == null) {
             if (sentIn == session) restart(String.valueOf(failure));
             return;
         }
-        SharedFrame frame = new SharedFrame(answer.release());
+        SharedFrame frame = new SharedFrame(response.release());
         if (sentIn == session) {
-            FetchResponse fetch = (FetchResponse) answer.body();
-            if (fetch.error() == Errors.NONE) onAnswer(fetch, frame);
+            FetchResponse fetch = (FetchResponse) response.body();
+            if (fetch.error() == Errors.NONE) onResponse(fetch, frame);
             else restart(fetch.error().name());
         }
-        frame.letGo();
+        frame.release();
     }
 
-    private void onAnswer(FetchResponse fetch, SharedFrame frame) {
+    private void onResponse(FetchResponse fetch, SharedFrame frame) {
         pauseMs = FIRST_PAUSE_MS;
         sessionId = fetch.sessionId();
-        questions.onAnswer();
+        fetches.onResponse();
         for (FetchableTopicResponse topic : fetch.data().responses()) {
             for (PartitionData partition : topic.partitions()) {
                 ReplicaKey key = new ReplicaKey(topic.topicId(), partition.partitionIndex());
-                questions.answered(key).ifPresent(question -> pass(question, partition, frame));
+                fetches.complete(key).ifPresent(pending -> pass(pending, partition, frame));
             }
         }
-        if (throttle.isActive()) questions.holdAsked(this::isHeld);
+        if (throttle.isActive()) fetches.holdPending(this::isHeld);
         releaseHeldLater();
-        sendNews();
+        sendChanges();
     }
 
-    /// The partition may append on this thread before this returns, or later: the frame waits for it.
-    private void pass(PendingFetches.Fetch question, PartitionData data, SharedFrame frame) {
-        meter.onFetched(question.key(), data.highWatermark() - question.point().fetchOffset());
-        if (!isInSync(question)) {
+    /// The partition may append on this thread before this returns, or later. The frame is retained until then.
+    private void pass(PendingFetches.Fetch pending, PartitionData data, SharedFrame frame) {
+        meter.onFetched(pending.key(), data.highWatermark() - pending.point().fetchOffset());
+        if (!isInSync(pending)) {
             int bytes = data.records() == null ? 0 : data.records().sizeInBytes();
-            throttle.onCopied(question.key(), bytes, lane.nowMs());
+            throttle.onCopied(pending.key(), bytes, lane.nowMs());
         }
-        FetchResult fetched = LeaderResponses.of(question.point(), data);
-        Partition partition = question.partition();
-        frame.hold();
+        FetchResult fetched = LeaderResponses.of(pending.point(), data);
+        Partition partition = pending.partition();
+        frame.retain();
         partition.lane().execute(() -> {
             try {
                 partition.onFetched(fetched);
             } finally {
-                frame.letGo();
+                frame.release();
             }
         });
     }
@@ -192,17 +192,17 @@ final class ReplicaFetcher {
         session++;
         sessionId = FetchMetadata.INVALID_SESSION_ID;
         sessionEpoch = FetchMetadata.INITIAL_EPOCH;
-        questions.restart();
+        fetches.restart();
         if (closed) return;
         LOG.atDebug()
                 .addKeyValue("leader", leader)
                 .addKeyValue("cause", why)
                 .addKeyValue("pauseMs", pauseMs)
-                .log("fetch session ended; another one is opened");
+                .log("replica fetch session ended; opening a new one");
         paused = true;
         lane.after(pauseMs, () -> {
             paused = false;
-            sendNews();
+            sendChanges();
         });
         pauseMs = Math.min(2 * pauseMs, settings.backoffMs());
     }

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// What this node's partitions ask of other nodes: a fetcher for each leader node, and proposals to the controller. Any
-/// thread; the calls for one partition come from its lane.
+/// The [PartitionPeers] of a node: one [ReplicaFetcher] per leader node, and ISR proposals to the controller.
+/// Thread-safe; the calls for one partition come from its lane.
 public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
     private final int self;
     private final LongSupplier nodeEpoch;
@@ -24,13 +24,13 @@ public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
     private final ReplicationMeter meter;
     private final ReplicationThrottle throttle;
 
-    /// By leader. A fetcher that nobody asks for anything does nothing, so it stays.
+    /// By leader id. An unused fetcher does no work, so it is never removed.
     private final Map<Integer, ReplicaFetcher> fetchers = new ConcurrentHashMap<>();
 
-    /// Which of them a partition has asked.
-    private final Map<TopicIdPartition, ReplicaFetcher> asked = new ConcurrentHashMap<>();
+    /// The fetcher that each partition currently uses.
+    private final Map<TopicIdPartition, ReplicaFetcher> fetcherOf = new ConcurrentHashMap<>();
 
-    /// `nodeEpoch`: of this node's registration. `throttle`: of what it fetches.
+    /// `nodeEpoch` supplies this node's broker epoch. `throttle` limits what this node fetches.
     public ReplicaFetchers(
             int self,
             LongSupplier nodeEpoch,
@@ -53,9 +53,9 @@ public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
     @Override
     public void fetchNext(Partition partition, FetchPoint point) {
         ReplicaFetcher fetcher = fetchers.computeIfAbsent(point.leader(), this::fetcher);
-        ReplicaFetcher before = asked.put(partition.id(), fetcher);
+        ReplicaFetcher before = fetcherOf.put(partition.id(), fetcher);
         if (before != null && before != fetcher) before.stop(ReplicaKey.of(partition.id()));
-        fetcher.ask(partition, point);
+        fetcher.fetch(partition, point);
     }
 
     private ReplicaFetcher fetcher(int leader) {
@@ -72,7 +72,7 @@ public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
 
     @Override
     public void stopFetching(TopicIdPartition id) {
-        ReplicaFetcher fetcher = asked.remove(id);
+        ReplicaFetcher fetcher = fetcherOf.remove(id);
         if (fetcher != null) fetcher.stop(ReplicaKey.of(id));
     }
 
@@ -86,7 +86,7 @@ public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
         proposals.propose(partition, proposal);
     }
 
-    /// Asks nothing more. Answers that still come are dropped.
+    /// Stops fetching. Late responses are dropped.
     @Override
     public void close() {
         fetchers.values().forEach(ReplicaFetcher::close);

@@ -21,10 +21,28 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/// A leader's end of one follower's session: what the follower waits for, and the request that waits for it. One owner
-/// on its lane; partitions only post to it, so a partition where nothing happens costs nothing.
+/// The leader's side of one follower node's fetch session (ADR 0028). It holds the follower's pending fetch for
+/// each partition, and the request that waits for one of them to become ready.
+///
+/// ## Threads
+///
+/// The session is owned by its own lane. Validating a fetch and recording the follower's position happen on the
+/// partition's lane, through a [WatchedPartition], which then posts events back here. Nothing polls: an idle
+/// partition costs only a periodic refresh that keeps the follower in its ISR.
+///
+/// ## Invariants
+///
+/// - At most one request waits. A newer request first completes it with an empty response, so a response never
+///   refers to a fetch from a later request, and the new fetch offsets are recorded without delay.
+/// - A partition has at most one current fetch, which is completed at most once. Every event from a partition names
+///   its fetch, and is dropped unless that is still `WatchedPartition.current`.
+/// - Records are read from the partition's published view when the response is built, after checking again that
+///   this node is the leader in the fetch's epoch.
+///
+/// A session is not stored. It ends with its connection, and the follower then sends all its fetches again in a new
+/// one.
 final class ReplicaSession {
-    /// News of a high watermark goes with the next records, or alone after this time.
+    /// A new high watermark is sent with the next records, or on its own after this delay.
     private static final int NEWS_DELAY_MS = 25;
 
     private final int id;
@@ -33,14 +51,14 @@ final class ReplicaSession {
     private final ReplicaLookup lookup;
     private final Lane lane;
 
-    /// How often a follower that has everything says so again to its partitions: it counts as caught up since.
+    /// How often an idle follower's position is reported to its partitions again, so that it stays caught up.
     private final long refreshMs;
 
     private final Map<ReplicaKey, WatchedPartition> watched = new HashMap<>();
     private final ReplicationThrottle throttle;
     private final ReadyFetches ready;
-    /// What is on its way to this lane goes into the same answer.
-    private final CoalescedTask answer;
+    /// Deferred, so that the events that are already queued on this lane go into the same response.
+    private final CoalescedTask respond;
     private final CoalescedTask deadline;
     private final CoalescedTask news;
     private final CoalescedTask release;
@@ -50,7 +68,8 @@ final class ReplicaSession {
     private long refreshedMs;
     private boolean closed;
 
-    /// A request that is not answered. `atOnce`: the follower needs the session's id to go on.
+    /// A request without a response yet. `atOnce` is set for the first one, because the follower needs the session
+    /// id.
     private record Waiting(ClientRequest request, long deadlineMs, int maxBytes, boolean atOnce) {}
 
     ReplicaSession(
@@ -69,7 +88,7 @@ final class ReplicaSession {
         this.refreshMs = refreshMs;
         this.throttle = throttle;
         this.ready = new ReadyFetches(throttle);
-        this.answer = new CoalescedTask(lane, this::answerIfDue);
+        this.respond = new CoalescedTask(lane, this::respondIfDue);
         this.deadline = new CoalescedTask(lane, this::onDeadline);
         this.news = new CoalescedTask(lane, this::onNewsDue);
         this.release = new CoalescedTask(lane, this::releaseHeld);
@@ -84,17 +103,17 @@ final class ReplicaSession {
         return nodeEpoch;
     }
 
-    /// The request that opens the session, or one of those after it. Any thread, in the order of their arrival.
+    /// Handles a request of this session, including the one that opens it. Any thread, in arrival order.
     void onRequest(ClientRequest request, FetchRequestData data) {
         lane.execute(() -> take(request, data));
     }
 
-    /// The session is replaced, or its connection has closed. Any thread.
+    /// Ends the session because it was replaced or its connection closed. Any thread.
     void close() {
         lane.execute(() -> {
             if (closed) return;
             closed = true;
-            if (waiting != null) refuse(waiting.request, Errors.FETCH_SESSION_ID_NOT_FOUND);
+            if (waiting != null) reject(waiting.request, Errors.FETCH_SESSION_ID_NOT_FOUND);
             waiting = null;
             watched.values().forEach(ReplicaSession::unwatch);
             watched.clear();
@@ -106,21 +125,21 @@ final class ReplicaSession {
         entry.partition().lane().execute(entry::stop);
     }
 
-    static void refuse(ClientRequest request, Errors error) {
+    static void reject(ClientRequest request, Errors error) {
         request.reply(FetchResponse.of(new FetchResponseData().setErrorCode(error.code())));
     }
 
     private void take(ClientRequest request, FetchRequestData data) {
         if (closed) {
-            refuse(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
+            reject(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
             return;
         }
         boolean opens = data.sessionEpoch() == FetchMetadata.INITIAL_EPOCH;
-        // What was asked before is answered before: an answer never speaks of a later question.
+        // Complete the earlier request first, so that a response never refers to a later fetch.
         if (waiting != null) reply(waiting.request, List.of());
         waiting = null;
         if (!opens && data.sessionEpoch() != nextEpoch) {
-            refuse(request, Errors.INVALID_FETCH_SESSION_EPOCH);
+            reject(request, Errors.INVALID_FETCH_SESSION_EPOCH);
             return;
         }
         if (!opens) nextEpoch = FetchMetadata.nextEpoch(nextEpoch);
@@ -128,15 +147,15 @@ final class ReplicaSession {
             for (int partition : topic.partitions()) forget(new ReplicaKey(topic.topicId(), partition));
         }
         for (FetchTopic topic : data.topics()) {
-            for (FetchPartition partition : topic.partitions()) ask(topic.topicId(), partition);
+            for (FetchPartition partition : topic.partitions()) addFetch(topic.topicId(), partition);
         }
         waiting = new Waiting(request, lane.nowMs() + holdMs(data), data.maxBytes(), opens);
         refreshIdle();
         awaitDeadline();
-        answer.runNext();
+        respond.runNext();
     }
 
-    /// A follower that is heard of too rarely would count as one that lags.
+    /// Limits the wait, because a follower that fetches too rarely would appear to lag.
     private long holdMs(FetchRequestData data) {
         return Math.min(data.maxWaitMs(), Math.max(1, 2 * refreshMs));
     }
@@ -147,77 +166,77 @@ final class ReplicaSession {
         if (entry != null) unwatch(entry);
     }
 
-    private void ask(Uuid topicId, FetchPartition asked) {
-        ReplicaKey key = new ReplicaKey(topicId, asked.partition());
+    private void addFetch(Uuid topicId, FetchPartition requested) {
+        ReplicaKey key = new ReplicaKey(topicId, requested.partition());
         ready.forget(key);
-        switch (lookup.find(topicId, asked.partition())) {
+        switch (lookup.find(topicId, requested.partition())) {
             case PartitionLookup.Found.Missing(Errors error) -> {
                 forget(key);
-                ready.decide(key, FetchResponse.partitionResponse(asked.partition(), error));
+                ready.decide(key, FetchResponse.partitionResponse(requested.partition(), error));
             }
             case PartitionLookup.Found.Local(var partition) -> {
                 WatchedPartition entry = watched.get(key);
                 if (entry == null || entry.partition() != partition) {
                     forget(key);
-                    entry = new WatchedPartition(key, partition, this::onSomething);
+                    entry = new WatchedPartition(key, partition, this::onPartitionChanged);
                     watched.put(key, entry);
                 }
-                PartitionFetch question = new PartitionFetch(entry, replica, nodeEpoch, asked);
+                PartitionFetch fetch = new PartitionFetch(entry, replica, nodeEpoch, requested);
                 WatchedPartition checked = entry;
-                checked.current = question;
+                checked.current = fetch;
                 partition.lane().execute(() -> {
-                    FollowerCheck check = checked.check(question);
-                    lane.execute(() -> onChecked(question, check));
+                    FollowerCheck check = checked.check(fetch);
+                    lane.execute(() -> onChecked(fetch, check));
                 });
             }
         }
     }
 
-    private void onChecked(PartitionFetch question, FollowerCheck check) {
-        if (question.watched.current != question) return;
+    private void onChecked(PartitionFetch fetch, FollowerCheck check) {
+        if (fetch.watched.current != fetch) return;
         if (check instanceof FollowerCheck.Serve(PartitionView view)) {
-            onNow(question, view);
+            onView(fetch, view);
             return;
         }
-        question.refusal(check).ifPresent(data -> ready.decide(question.watched.key(), data));
-        question.watched.current = null;
-        answer.runNext();
+        fetch.errorResponse(check).ifPresent(data -> ready.decide(fetch.watched.key(), data));
+        fetch.watched.current = null;
+        respond.runNext();
     }
 
-    /// On the partition's lane.
-    private void onSomething(PartitionFetch question, PartitionView view) {
-        lane.execute(() -> onNow(question, view));
+    /// Called on the partition's lane.
+    private void onPartitionChanged(PartitionFetch fetch, PartitionView view) {
+        lane.execute(() -> onView(fetch, view));
     }
 
-    private void onNow(PartitionFetch question, PartitionView view) {
-        if (question.watched.current != question) return;
-        if (question.isDue(view)) {
+    private void onView(PartitionFetch fetch, PartitionView view) {
+        if (fetch.watched.current != fetch) return;
+        if (fetch.isDue(view)) {
             boolean catchesUp = view.leading() && !view.assignment().isr().contains(replica);
-            ready.addDue(question, catchesUp, lane.nowMs());
+            ready.addDue(fetch, catchesUp, lane.nowMs());
             releaseHeldLater();
-            answer.runNext();
-        } else if (question.hasNews(view)) {
-            ready.addNews(question);
+            respond.runNext();
+        } else if (fetch.hasNews(view)) {
+            ready.addNews(fetch);
             if (!newsDue) news.runAfter(NEWS_DELAY_MS);
         }
     }
 
     private void onNewsDue() {
         newsDue = ready.hasNews();
-        answerIfDue();
+        respondIfDue();
     }
 
-    /// Whatever request waits by then.
+    /// Schedules a check of whichever request is waiting at that time.
     private void awaitDeadline() {
         if (waiting != null) deadline.runAfter(Math.max(0, waiting.deadlineMs - lane.nowMs()));
     }
 
     private void onDeadline() {
-        answerIfDue();
+        respondIfDue();
         awaitDeadline();
     }
 
-    private void answerIfDue() {
+    private void respondIfDue() {
         Waiting now = waiting;
         if (now == null) return;
         boolean due = ready.hasDue() || newsDue || now.atOnce || lane.nowMs() >= now.deadlineMs;
@@ -233,8 +252,8 @@ final class ReplicaSession {
     }
 
     private void releaseHeld() {
-        for (PartitionFetch question : ready.takeHeld()) {
-            onNow(question, question.watched.partition().view());
+        for (PartitionFetch fetch : ready.takeHeld()) {
+            onView(fetch, fetch.watched.partition().view());
         }
         releaseHeldLater();
     }

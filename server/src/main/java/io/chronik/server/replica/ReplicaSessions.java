@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.requests.FetchRequest;
 
-/// The sessions of this node's followers, one for each follower node. Thread-safe by one short lock.
+/// The fetch sessions of this node's followers, one per follower node. Thread-safe.
 final class ReplicaSessions {
     private final ReplicaLookup lookup;
     private final Function<String, Lane> lanes;
@@ -31,8 +31,8 @@ final class ReplicaSessions {
         this.throttle = throttle;
     }
 
-    /// Takes the place of the follower's session before; ends with the connection that `request` came in on. Empty when
-    /// a newer process of the follower has one.
+    /// Opens a session that replaces the follower's previous one and ends with the connection of `request`. Empty
+    /// if the follower already has a session with a newer broker epoch.
     Optional<ReplicaSession> open(ClientRequest request, FetchRequest fetch) {
         int replica = fetch.replicaId();
         ReplicaSession session = new ReplicaSession(

@@ -1,23 +1,24 @@
 package io.chronik.server.replica;
 
-/// Counts what replication does. Any thread.
+/// Receives replication events for metrics. Any thread.
 public interface ReplicationMeter {
-    /// A leader's proposal to leave somebody out of the in-sync set was committed.
+    /// The controller committed a leader's proposal to shrink an ISR.
     void onIsrShrunk();
 
-    /// A leader's proposal to take somebody into the in-sync set was committed.
+    /// The controller committed a leader's proposal to expand an ISR.
     void onIsrExpanded();
 
-    /// A follower got an answer, when it was `lag` records (or fewer than none) behind its leader's high watermark.
+    /// A follower received a response while `lag` records behind the leader's high watermark. `lag` can be
+    /// negative.
     void onFetched(ReplicaKey partition, long lag);
 
-    /// The follower does not follow any more.
+    /// The replica has stopped following.
     void onStopped(ReplicaKey partition);
 
-    /// This node leads a partition without having been in sync.
+    /// This node became the leader of a partition in an unclean election.
     void onUncleanElection();
 
-    /// So many committed records of a replica here were cut, because an unclean leader does not have them.
+    /// A replica on this node truncated this many committed records after an unclean election.
     void onCommittedLost(long records);
 
     /// `bytes` were sent under the leader's throttle.

@@ -6,30 +6,30 @@ import java.util.function.LongConsumer;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Limits what this node sends to (or fetches for) replicas that catch up, if an operator has listed them: Kafka's
-/// replication throttle. Replicas in sync are never held, and what they copy is not counted. Any thread; the time of
-/// all its callers is the same.
+/// Kafka's replication throttle for one direction: it limits what this node sends to, or fetches for, the listed
+/// replicas while they catch up. Replicas in the ISR are never throttled, and their traffic does not count.
+/// Thread-safe; all callers must use the same clock.
 public final class ReplicationThrottle {
     static final long UNLIMITED = Long.MAX_VALUE;
 
-    /// Whoever is held asks again after this time at the latest: the limits may have been changed.
-    private static final long ASK_AGAIN_MS = 200;
+    /// A throttled fetch is checked again after at most this time, because the limit may have changed.
+    private static final long RECHECK_MS = 200;
 
-    /// Which replicas are listed: partitions by topic, all of a topic's when there is no set.
+    /// The throttled partitions, by topic id.
     private volatile Map<Uuid, Partitions> listed = Map.of();
 
     private volatile long bytesPerSecond = UNLIMITED;
     private final LongConsumer meter;
     private @Nullable ByteRateLimiter allowance;
 
-    /// Of one topic.
+    /// The throttled partitions of one topic.
     record Partitions(boolean all, Set<Integer> some) {
         boolean contains(int partition) {
             return all || some.contains(partition);
         }
     }
 
-    /// `meter` counts the bytes that the limit was applied to.
+    /// `meter` counts the bytes to which the limit was applied.
     public ReplicationThrottle(LongConsumer meter) {
         this.meter = meter;
     }
@@ -42,34 +42,34 @@ public final class ReplicationThrottle {
         bytesPerSecond = newBytesPerSecond;
     }
 
-    /// Whether there is anything to limit.
+    /// Whether a rate is set and any replica is listed.
     boolean isActive() {
         return bytesPerSecond != UNLIMITED && !listed.isEmpty();
     }
 
-    /// Whether what is copied of `replica` counts.
+    /// Whether the throttle applies to `replica`.
     private boolean limits(ReplicaKey replica) {
         if (!isActive()) return false;
         Partitions partitions = listed.get(replica.topicId());
         return partitions != null && partitions.contains(replica.partition());
     }
 
-    /// Whether nothing of `replica`, which is not in sync, should be copied now.
+    /// Whether `replica`, which is not in the ISR, must wait now.
     boolean holds(ReplicaKey replica, long nowMs) {
         return limits(replica) && isUsedUp(nowMs);
     }
 
-    /// `bytes` were copied of a replica that is not in sync.
+    /// `bytes` were copied for a replica that is not in the ISR.
     void onCopied(ReplicaKey replica, long bytes, long nowMs) {
         if (bytes == 0 || !limits(replica)) return;
         meter.accept(bytes);
         take(bytes, nowMs);
     }
 
-    /// After which time those who are held should ask again.
+    /// How long throttled fetches should wait before they check again.
     synchronized long pauseMs(long nowMs) {
         ByteRateLimiter own = allowance(nowMs);
-        return Math.clamp(own.usedUpForMs(nowMs), 1, ASK_AGAIN_MS);
+        return Math.clamp(own.usedUpForMs(nowMs), 1, RECHECK_MS);
     }
 
     private synchronized boolean isUsedUp(long nowMs) {

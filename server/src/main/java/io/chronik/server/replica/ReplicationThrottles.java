@@ -17,9 +17,8 @@ import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Keeps this node's two throttles as the settings say: `leader.` and `follower.replication.throttled.rate` of the
-/// node,
-/// `leader.` and `follower.replication.throttled.replicas` of topics. Belongs to the publisher of images.
+/// Keeps this node's leader and follower throttles in line with the node configs `*.replication.throttled.rate` and
+/// the topic configs `*.replication.throttled.replicas`. Runs on the thread that publishes metadata images.
 public final class ReplicationThrottles implements ImageListener {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
 
@@ -28,7 +27,7 @@ public final class ReplicationThrottles implements ImageListener {
     private final Side leader;
     private final Side follower;
 
-    /// `staticNode` is what the node was started with, by Kafka's names.
+    /// `staticNode` holds the node's static configs under Kafka's names.
     public ReplicationThrottles(int nodeId, Map<String, String> staticNode, ReplicationMeter meter) {
         this.nodeId = nodeId;
         this.staticNode = staticNode;
@@ -36,12 +35,12 @@ public final class ReplicationThrottles implements ImageListener {
         this.follower = new Side("follower", new ReplicationThrottle(meter::onThrottledFetched));
     }
 
-    /// Of what this node sends.
+    /// Limits what this node sends.
     public ReplicationThrottle leader() {
         return leader.throttle;
     }
 
-    /// Of what this node fetches.
+    /// Limits what this node fetches.
     public ReplicationThrottle follower() {
         return follower.throttle;
     }
@@ -102,7 +101,7 @@ public final class ReplicationThrottles implements ImageListener {
         return partitions.isEmpty() ? Optional.empty() : Optional.of(new Partitions(false, partitions));
     }
 
-    /// Metadata may hold numbers that are too large for any node or partition: they name none.
+    /// The metadata can contain numbers that overflow an int. They match no node or partition.
     private static OptionalInt number(String text) {
         try {
             return OptionalInt.of(Integer.parseInt(text));

@@ -2,24 +2,24 @@ package io.chronik.server.replica;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The memory of one answer while partitions append records from it: given back once, when the last has let go. Whoever
-/// makes it holds it too.
+/// The reference-counted memory of one Fetch response while partitions append its records. The creator holds the
+/// first reference, and the memory is freed when the last one is released.
 final class SharedFrame {
-    private final Runnable release;
+    private final Runnable free;
     private final AtomicInteger holders = new AtomicInteger(1);
 
-    SharedFrame(Runnable release) {
-        this.release = release;
+    SharedFrame(Runnable free) {
+        this.free = free;
     }
 
-    /// Only while held.
-    void hold() {
+    /// The caller must already hold a reference.
+    void retain() {
         holders.incrementAndGet();
     }
 
-    void letGo() {
+    void release() {
         int left = holders.decrementAndGet();
-        if (left < 0) throw new IllegalStateException("let go more often than held");
-        if (left == 0) release.run();
+        if (left < 0) throw new IllegalStateException("released more often than retained");
+        if (left == 0) free.run();
     }
 }

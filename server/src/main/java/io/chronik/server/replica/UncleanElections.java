@@ -7,8 +7,7 @@ import io.chronik.server.quorum.ImageListener;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
-/// Counts the elections that made this node the leader of a partition although it was not in sync: what it lacks is
-/// lost. Belongs to the publisher of images.
+/// Counts the unclean elections that made this node a leader. Runs on the thread that publishes metadata images.
 public final class UncleanElections implements ImageListener {
     private final int nodeId;
     private final ReplicationMeter meter;
@@ -18,7 +17,7 @@ public final class UncleanElections implements ImageListener {
         this.meter = meter;
     }
 
-    /// Of a state that came as a whole it is not known what is news.
+    /// A full snapshot is skipped, because it does not show which elections are new.
     @Override
     public void onImage(ImageDelta delta) {
         if (delta.everything()) return;

@@ -8,26 +8,26 @@ import io.chronik.replication.PartitionView;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// A partition of which a follower's session is told what changes. On the partition's lane, but for what says
-/// otherwise.
+/// Connects one partition to a follower's session: it listens to the partition and tells the session when the
+/// pending fetch is ready. Used on the partition's lane, except where noted.
 final class WatchedPartition implements HighWatermarkListener, LogEndListener {
     private final ReplicaKey key;
     private final Partition partition;
     private final BiConsumer<PartitionFetch, PartitionView> session;
 
-    /// The question that the partition knows of. Set here, cleared by the session when it is answered: what happens in
-    /// between finds no question, and the next one finds what has happened.
+    /// The fetch that the partition has validated. It is set on this lane, and cleared by the session when the
+    /// fetch is completed. No change in between is missed, because the next fetch starts from the current view.
     private volatile @Nullable PartitionFetch open;
 
-    private @Nullable PartitionFetch toldDue;
-    private @Nullable PartitionFetch toldNews;
+    private @Nullable PartitionFetch notifiedDue;
+    private @Nullable PartitionFetch notifiedNews;
     private boolean listening;
 
-    /// The question that the session waits with. Belongs to the session's lane.
+    /// The fetch that the session is waiting on. Owned by the session's lane.
     @Nullable
     PartitionFetch current;
 
-    /// `session` is told, on this lane, when there is something for the open question.
+    /// `session` is called on this lane when the open fetch has records or new offsets.
     WatchedPartition(ReplicaKey key, Partition partition, BiConsumer<PartitionFetch, PartitionView> session) {
         this.key = key;
         this.partition = partition;
@@ -44,25 +44,25 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
         return partition;
     }
 
-    FollowerCheck check(PartitionFetch question) {
-        FollowerCheck check = partition.onFollowerFetch(question.position);
+    FollowerCheck check(PartitionFetch fetch) {
+        FollowerCheck check = partition.onFollowerFetch(fetch.position);
         if (!listening) {
             listening = true;
             partition.addListener(this);
             partition.addEndListener(this);
         }
-        open = check instanceof FollowerCheck.Serve ? question : null;
+        open = check instanceof FollowerCheck.Serve ? fetch : null;
         return check;
     }
 
-    /// The follower still waits for the same.
+    /// Reports the follower's unchanged position again, so that it stays caught up.
     void refresh() {
-        PartitionFetch question = open;
-        if (question != null) partition.onFollowerFetch(question.position);
+        PartitionFetch fetch = open;
+        if (fetch != null) partition.onFollowerFetch(fetch.position);
     }
 
     /// Any thread.
-    void onAnswered() {
+    void onCompleted() {
         open = null;
     }
 
@@ -78,17 +78,17 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
         onLogEnd(view);
     }
 
-    /// Once per question and kind of news, however often there is some.
+    /// Notifies the session at most once per fetch for records, and once for new offsets.
     @Override
     public void onLogEnd(PartitionView view) {
-        PartitionFetch question = open;
-        if (question == null || question == toldDue) return;
-        if (question.isDue(view)) {
-            toldDue = question;
-            session.accept(question, view);
-        } else if (question != toldNews && question.hasNews(view)) {
-            toldNews = question;
-            session.accept(question, view);
+        PartitionFetch fetch = open;
+        if (fetch == null || fetch == notifiedDue) return;
+        if (fetch.isDue(view)) {
+            notifiedDue = fetch;
+            session.accept(fetch, view);
+        } else if (fetch != notifiedNews && fetch.hasNews(view)) {
+            notifiedNews = fetch;
+            session.accept(fetch, view);
         }
     }
 }

@@ -1,15 +1,19 @@
-/// Replication between nodes: a follower's fetches ([ReplicaFetchers]), a leader's answers
-/// ([ReplicaFetchHandler][io.chronik.server.replica.ReplicaFetchHandler]), and what leaders ask the controller for
-/// ([IsrProposals][io.chronik.server.replica.IsrProposals]).
+/// Replication between nodes. It carries the requests of the `replication` module over the network.
 ///
-/// On the wire it is Fetch with sessions (KIP-227), and with three rules that hold between our nodes only:
+/// - On a follower, start reading at [ReplicaFetcher], which fetches from one leader node.
+/// - On a leader, start reading at [ReplicaSession], which serves one follower node.
+/// - [IsrProposals] sends ISR changes to the controller, and [ReplicationThrottle] limits replicas that are
+///   catching up.
 ///
-/// - A session is a set of open questions. A partition that a request names is answered once: with records, with an
-///   error, or with news of its high watermark. It is not sent again until a request names it again, and then its fetch
-///   offset says what is durable at the follower.
-/// - A newer request of a session ends the one that waits, which is answered empty. So an acknowledgement counts when
-///   it arrives, although answers leave in order. At most two requests of a session are under way.
-/// - An answer with OFFSET_OUT_OF_RANGE has the leader's log start and, as the last stable offset, its log's end.
+/// The wire format is Fetch with sessions (KIP-227), with three differences that apply only between Chronik nodes
+/// (ADR 0028):
+///
+/// - A partition that a request names gets one response: records, an error, or a new high watermark. It is not sent
+///   again until a later request names it, and that request's fetch offset says what is durable on the follower.
+/// - A newer request completes the waiting one with an empty response. An acknowledgement therefore takes effect
+///   when it arrives, although responses are sent in order. At most two requests of a session are in flight.
+/// - An OFFSET_OUT_OF_RANGE response has the leader's log start offset, and its log end offset in the field for the
+///   last stable offset.
 @NullMarked
 package io.chronik.server.replica;
 

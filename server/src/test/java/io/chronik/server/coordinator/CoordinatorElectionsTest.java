@@ -3,7 +3,6 @@ package io.chronik.server.coordinator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.partitions.NoPeers;
 import io.chronik.coordinators.ElectionListener;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
@@ -14,8 +13,8 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.Partition;
-import io.chronik.replication.PartitionPeers;
 import io.chronik.server.lane.VirtualTime;
+import io.chronik.server.partitions.NoPeers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

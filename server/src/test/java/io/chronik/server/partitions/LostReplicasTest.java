@@ -17,7 +17,6 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
-import io.chronik.replication.PartitionPeers;
 import io.chronik.server.lane.Lanes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,7 +84,8 @@ class LostReplicasTest {
                         }
                     },
                     new NoPeers(),
-                    10_000, MemoryPool::unlimited);
+                    10_000,
+                    MemoryPool::unlimited);
         }
 
         @Override

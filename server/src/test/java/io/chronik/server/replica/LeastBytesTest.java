@@ -78,7 +78,8 @@ class LeastBytesTest {
                 node.time.strand(),
                 new SilentMeter(),
                 ENOUGH,
-                ReadAuthorizer.ALL, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
+                ReadAuthorizer.ALL,
+                MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
         FetchRequestData data = new FetchRequestData()
                 .setMaxWaitMs(500)
                 .setMinBytes(minBytes)

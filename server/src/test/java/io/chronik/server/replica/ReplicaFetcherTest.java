@@ -119,7 +119,7 @@ class ReplicaFetcherTest {
     /// As the partition itself asks.
     private Partition asking(int index) {
         Partition partition = node.follower(index, 1);
-        fetcher.ask(partition, node.points.getLast());
+        fetcher.fetch(partition, node.points.getLast());
         return partition;
     }
 
@@ -170,7 +170,7 @@ class ReplicaFetcherTest {
 
         // When
         node.syncer.runRound();
-        fetcher.ask(partition, node.points.getLast());
+        fetcher.fetch(partition, node.points.getLast());
 
         // Then
         assertThat(beforeTheSync).isEqualTo(1);
@@ -260,19 +260,19 @@ class ReplicaFetcherTest {
     @Test
     void anAnswerBelongsToWhatTheLeaderHadHeardWhenItMadeIt() {
         // Given
-        PendingFetches questions = new PendingFetches();
+        PendingFetches fetches = new PendingFetches();
         Partition partition = node.follower(0, 1);
         ReplicaKey key = ReplicaKey.of(partition.id());
-        questions.ask(new PendingFetches.Fetch(partition, point(1, 0)));
-        questions.send();
-        questions.ask(new PendingFetches.Fetch(partition, point(2, 5)));
-        questions.send();
+        fetches.add(new PendingFetches.Fetch(partition, point(1, 0)));
+        fetches.send();
+        fetches.add(new PendingFetches.Fetch(partition, point(2, 5)));
+        fetches.send();
 
         // When
-        questions.onAnswer();
-        var toTheFirst = questions.answered(key);
-        questions.onAnswer();
-        var toTheSecond = questions.answered(key);
+        fetches.onResponse();
+        var toTheFirst = fetches.complete(key);
+        fetches.onResponse();
+        var toTheSecond = fetches.complete(key);
 
         // Then
         assertThat(toTheFirst).isEmpty();
@@ -289,7 +289,7 @@ class ReplicaFetcherTest {
     private Partition catchingUp(int index) {
         Partition partition = node.follower(index, 1);
         OneNode.assign(partition, LEADER, 2, List.of(LEADER));
-        fetcher.ask(partition, node.points.getLast());
+        fetcher.fetch(partition, node.points.getLast());
         return partition;
     }
 
@@ -303,7 +303,7 @@ class ReplicaFetcherTest {
         // When
         leader.answer(0, with(0, records(1, 0, "a")));
         node.syncer.runRound();
-        fetcher.ask(partition, node.points.getLast());
+        fetcher.fetch(partition, node.points.getLast());
 
         // Then
         assertThat(leader.requests).hasSize(1);

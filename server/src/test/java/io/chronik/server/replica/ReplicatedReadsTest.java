@@ -108,7 +108,8 @@ class ReplicatedReadsTest {
                 node.time.strand(),
                 new SilentMeter(),
                 1 << 20,
-                ReadAuthorizer.ALL, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
+                ReadAuthorizer.ALL,
+                MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS));
         FetchTopic topic = new FetchTopic()
                 .setTopic(version < 13 ? "topic" : "")
                 .setTopicId(version < 13 ? Uuid.ZERO_UUID : node.topicId)

@@ -66,11 +66,11 @@ final class Mutants {
                             syncThenFetch();""", """
                     void begin() {
                             fetch(replica.log.view());""", 43L, 61L),
-                mutant("no fetch waits for a sync", "Following", "if (replica.syncTheRest()) return;", ""),
+                mutant("no fetch waits for a sync", "Following", "if (replica.syncIfNeeded()) return;", ""),
                 mutant(
                         "a late answer is taken",
                         "Following",
-                        "return state == State.FETCHING && fetched.fetchId() == askedId;",
+                        "return state == State.FETCHING && fetched.fetchId() == pendingFetchId;",
                         "return fetched.fetchId() > 0;",
                         13L,
                         14L),
@@ -170,7 +170,7 @@ final class Mutants {
                 mutant(
                         "replicas that are open miss their new roles",
                         "PartitionRegistry",
-                        "if (partition != null) roles.tell(partition, state);",
+                        "if (partition != null) roles.assign(partition, state);",
                         ""),
                 mutant(
                         "a coordinator serves before its high watermark tells what is committed",

@@ -28,8 +28,8 @@ final class TailMutants {
             mutant(
                     "what the disk has no room for is held",
                     "DirectTail",
-                    "|| !reservation.reaches(newEnd)",
-                    "|| (!reservation.reaches(newEnd) && end < 0)"),
+                    "|| !preallocation.reaches(newEnd)",
+                    "|| (!preallocation.reaches(newEnd) && end < 0)"),
             mutant("a complete segment keeps its zeros", "DirectTails", "orFail(tail::trim);", ""),
             mutant("the end of a tail is not synced", "DirectTails", "orFail(() -> file.sync(failure));", ""),
             mutant(

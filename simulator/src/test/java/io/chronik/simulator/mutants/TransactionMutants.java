@@ -88,7 +88,7 @@ final class TransactionMutants {
             mutant(
                     "readers are let up to the high watermark",
                     "ProducerStates",
-                    "return undecided.lastStableOffset(startOffset, highWatermark);",
+                    "return unstable.lastStableOffset(startOffset, highWatermark);",
                     "return new LastStableOffset(highWatermark, LastStableOffset.NOT_BLOCKED);"),
             mutant(
                     "readers are let on by a marker that is not committed",

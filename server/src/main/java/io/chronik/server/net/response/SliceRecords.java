@@ -1,8 +1,8 @@
 package io.chronik.server.net.response;
 
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import io.chronik.log.read.LogSlice;
 import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordsSend;
 
 /// File bytes as the records of a Fetch response. The encoder sends them with sendfile where it can, and closes the

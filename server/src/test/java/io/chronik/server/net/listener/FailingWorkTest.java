@@ -2,9 +2,9 @@ package io.chronik.server.net.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
-import io.chronik.base.Lane;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.server.api.ApiVersionsHandler;
@@ -247,7 +247,8 @@ class FailingWorkTest {
                         new DirectLane(),
                         new SilentMeter(),
                         1 << 20,
-                        ReadAuthorizer.ALL, MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS)));
+                        ReadAuthorizer.ALL,
+                        MemoryPool.unlimited(MemoryKind.FETCH_SESSIONS)));
         return apis.build(new ApiVersionsHandler.Identity("cluster", 1, () -> 0));
     }
 
