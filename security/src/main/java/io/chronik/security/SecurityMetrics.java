@@ -4,6 +4,7 @@ import io.chronik.metadata.security.QuotaKind;
 import io.chronik.security.quota.ThrottleMeter;
 import io.chronik.security.sasl.AuthenticationMeter;
 import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -28,21 +29,16 @@ final class SecurityMetrics implements AuthenticationMeter, ThrottleMeter {
     }
 
     void collect(MetricFamilies families) {
-        authentications.forEach((outcome, count) -> families.counter(
+        Family attempts = families.counter(
                 "chronik_logins",
-                "SASL authentication attempts, by result.",
-                count.sum(),
+                "SASL authentication attempts. The result is accepted or refused.",
                 "listener",
-                outcome.listener(),
                 "mechanism",
-                outcome.mechanism(),
-                "result",
-                outcome.accepted() ? "accepted" : "refused"));
-        throttles.forEach((kind, count) -> families.counter(
-                "chronik_throttles",
-                "Requests that were throttled by a client quota.",
-                count.sum(),
-                "quota",
-                kind.key()));
+                "result");
+        authentications.forEach((outcome, count) -> attempts.add(
+                count.sum(), outcome.listener(), outcome.mechanism(), outcome.accepted() ? "accepted" : "refused"));
+        Family throttled =
+                families.counter("chronik_throttles", "Requests that were throttled by a client quota.", "quota");
+        throttles.forEach((kind, count) -> throttled.add(count.sum(), kind.key()));
     }
 }

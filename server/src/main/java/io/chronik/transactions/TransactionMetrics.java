@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.chronik.server.metrics.MetricCollector;
 import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.transactions.coordinator.TransactionMeter;
 import io.chronik.transactions.coordinator.Transactions;
 import java.util.EnumMap;
@@ -57,44 +58,45 @@ final class TransactionMetrics implements TransactionMeter, MetricCollector {
 
     private void collectOutcomes(MetricFamilies families) {
         String prefix = "chronik_transactions_";
-        families.counter(prefix + "started", "Transactions started on this coordinator.", sum(Count.STARTED));
-        families.counter(prefix + "committed", "Transactions committed.", sum(Count.COMMITTED));
-        families.counter(prefix + "aborted", "Transactions aborted for any reason.", sum(Count.ABORTED));
-        families.counter(prefix + "timed_out", "Transactions aborted because they timed out.", sum(Count.TIMED_OUT));
+        families.counter(prefix + "started", "Transactions started on this coordinator.")
+                .add(sum(Count.STARTED));
+        families.counter(prefix + "committed", "Transactions committed.").add(sum(Count.COMMITTED));
+        families.counter(prefix + "aborted", "Transactions aborted for any reason.")
+                .add(sum(Count.ABORTED));
+        families.counter(prefix + "timed_out", "Transactions aborted because they timed out.")
+                .add(sum(Count.TIMED_OUT));
     }
 
     private void collectMarkers(MetricFamilies families) {
         families.gauge(
-                "chronik_transaction_markers_waiting",
-                "Transaction markers that have not been written to their partition yet.",
-                sum(Count.MARKERS_WAITING));
-        families.counter(
-                "chronik_transaction_markers_retried",
-                "Transaction markers that were sent again.",
-                sum(Count.MARKERS_RETRIED));
+                        "chronik_transaction_markers_waiting",
+                        "Transaction markers that have not been written to their partition yet.")
+                .add(sum(Count.MARKERS_WAITING));
+        families.counter("chronik_transaction_markers_retried", "Transaction markers that were sent again.")
+                .add(sum(Count.MARKERS_RETRIED));
         families.gauge(
-                MARKERS + "unknowndestinationqueuesize",
-                "Transaction markers that wait for their partition to have a leader.",
-                sum(Count.LEADERS_WAITING));
+                        MARKERS + "unknowndestinationqueuesize",
+                        "Transaction markers that wait for their partition to have a leader.")
+                .add(sum(Count.LEADERS_WAITING));
         families.gauge(
-                MARKERS + "logappendretryqueuesize",
-                "Transactions whose markers are all written, but whose completion could not be logged yet.",
-                sum(Count.ENDS_WAITING));
+                        MARKERS + "logappendretryqueuesize",
+                        "Transactions whose markers are all written, but whose completion could not be logged yet.")
+                .add(sum(Count.ENDS_WAITING));
     }
 
     private void collectCoordinator(MetricFamilies families) {
         Transactions transactions = coordinator;
         Optional<Integer> open = transactions == null ? Optional.of(0) : openCount(transactions);
-        if (open.isPresent())
-            families.gauge("chronik_transactions_open", "Open transactions on this coordinator.", open.get());
+        Family openTransactions = families.gauge("chronik_transactions_open", "Open transactions on this coordinator.");
+        open.ifPresent(count -> openTransactions.add(count));
         families.gauge(
-                COORDINATOR + "partition_load_time_max",
-                "Longest time to load a partition of __transaction_state in the last 30 s, in milliseconds.",
-                transactions == null ? Double.NaN : transactions.measured("partition-load-time-max"));
+                        COORDINATOR + "partition_load_time_max",
+                        "Longest time to load a partition of __transaction_state in the last 30 s, in milliseconds.")
+                .add(transactions == null ? Double.NaN : transactions.measured("partition-load-time-max"));
         families.gauge(
-                COORDINATOR + "partition_load_time_avg",
-                "Average time to load a partition of __transaction_state in the last 30 s, in milliseconds.",
-                transactions == null ? Double.NaN : transactions.measured("partition-load-time-avg"));
+                        COORDINATOR + "partition_load_time_avg",
+                        "Average time to load a partition of __transaction_state in the last 30 s, in milliseconds.")
+                .add(transactions == null ? Double.NaN : transactions.measured("partition-load-time-avg"));
     }
 
     /// Empty while the coordinator is loading, and after it has closed.

@@ -433,7 +433,8 @@ class ConsoleRoutesTest {
             assertThat(pageBehindProxy.get("session").get("login").asText()).isEqualTo("required");
             assertThat(pageBehindProxy.ask("GET", "topics", "").body()).contains("needsLogin");
             assertThat(Pattern.compile("\\| `(POST|PUT|PATCH|DELETE) /v1/(\\S+)`")
-                            .matcher(Files.readString(Path.of("../docs/console.md")))
+                            .matcher(Files.readString(Path.of("../docs/reference/http-api.md"))
+                                    .replaceAll("[{}]", ""))
                             .results()
                             .filter(route -> !route.group(2).matches(".*(session|search|export)")))
                     .hasSizeGreaterThan(10)

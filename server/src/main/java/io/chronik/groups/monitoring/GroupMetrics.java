@@ -1,6 +1,7 @@
 package io.chronik.groups.monitoring;
 
 import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,10 +27,58 @@ record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, 
         boolean lagKnown = true;
     }
 
+    /// The declared metrics of one scrape.
+    private static final class Series {
+        final Family members;
+        final Family events;
+        final Family offset;
+        final Family lag;
+        final Family lagSeconds;
+        final Family offsetSum;
+        final Family lagSum;
+
+        Series(MetricFamilies families) {
+            String[] partition = {"consumergroup", "topic", "partition"};
+            String[] topic = {"consumergroup", "topic"};
+            members = families.gauge("kafka_consumergroup_members", "Members of the group.", "consumergroup");
+            events = families.counter(
+                    "chronik_consumergroup_events",
+                    "Events in the group's timeline, such as joins and expired members.",
+                    "consumergroup",
+                    "event");
+            offset = families.gauge("kafka_consumergroup_current_offset", "Committed offset.", partition);
+            lag = families.gauge(
+                    "kafka_consumergroup_lag",
+                    "Records between the committed offset and the high watermark.",
+                    partition);
+            lagSeconds = families.gauge(
+                    "chronik_consumergroup_lag_seconds", "Age of the next record that the group will read.", partition);
+            offsetSum = families.gauge(
+                    "kafka_consumergroup_current_offset_sum",
+                    "Committed offsets, summed over the topic's partitions.",
+                    topic);
+            lagSum = families.gauge("kafka_consumergroup_lag_sum", "Lag, summed over the topic's partitions.", topic);
+        }
+
+        void addOffset(String group, Offset at) {
+            String[] labels = {group, at.topic, Integer.toString(at.partition)};
+            offset.add(at.committedOffset, labels);
+            if (at.endOffset >= 0) lag.add(at.lag(), labels);
+            if (at.lagSeconds >= 0) lagSeconds.add(at.lagSeconds, labels);
+        }
+
+        void addSums(String group, String topic, Sums sums) {
+            offsetSum.add(sums.offsets, group, topic);
+            if (sums.lagKnown) lagSum.add(sums.lag, group, topic);
+        }
+    }
+
     static void collect(List<GroupMetrics> groups, MetricFamilies families) {
+        Series series = new Series(families);
         int reported = 0;
         for (GroupMetrics group : groups) {
-            group.collectMembers(families);
+            series.members.add(group.members, group.name);
+            group.events.forEach((event, count) -> series.events.add(count, group.name, event));
             Map<String, Sums> sums = new TreeMap<>();
             for (Offset offset : group.offsets) {
                 if (reported++ >= MAX_OFFSETS) return;
@@ -37,50 +86,9 @@ record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, 
                 sum.offsets += offset.committedOffset;
                 sum.lag += offset.lag();
                 sum.lagKnown &= offset.endOffset >= 0;
-                group.collectOffset(offset, families);
+                series.addOffset(group.name, offset);
             }
-            sums.forEach((topic, sum) -> group.collectSums(topic, sum, families));
+            sums.forEach((topic, sum) -> series.addSums(group.name, topic, sum));
         }
-    }
-
-    private void collectMembers(MetricFamilies families) {
-        families.gauge("kafka_consumergroup_members", "Members of the group.", members, "consumergroup", name);
-        events.forEach((event, count) -> families.counter(
-                "chronik_consumergroup_events",
-                "Events in the group's timeline, such as joins and expired members.",
-                count,
-                "consumergroup",
-                name,
-                "event",
-                event));
-    }
-
-    private void collectOffset(Offset offset, MetricFamilies families) {
-        String[] labels = {"consumergroup", name, "topic", offset.topic, "partition", Integer.toString(offset.partition)
-        };
-        families.gauge("kafka_consumergroup_current_offset", "Committed offset.", offset.committedOffset, labels);
-        if (offset.endOffset >= 0)
-            families.gauge(
-                    "kafka_consumergroup_lag",
-                    "Records between the committed offset and the high watermark.",
-                    offset.lag(),
-                    labels);
-        if (offset.lagSeconds >= 0)
-            families.gauge(
-                    "chronik_consumergroup_lag_seconds",
-                    "Age of the next record that the group will read.",
-                    offset.lagSeconds,
-                    labels);
-    }
-
-    private void collectSums(String topic, Sums sum, MetricFamilies families) {
-        String[] labels = {"consumergroup", name, "topic", topic};
-        families.gauge(
-                "kafka_consumergroup_current_offset_sum",
-                "Committed offsets, summed over the topic's partitions.",
-                sum.offsets,
-                labels);
-        if (sum.lagKnown)
-            families.gauge("kafka_consumergroup_lag_sum", "Lag, summed over the topic's partitions.", sum.lag, labels);
     }
 }

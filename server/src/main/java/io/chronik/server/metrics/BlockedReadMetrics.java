@@ -1,5 +1,6 @@
 package io.chronik.server.metrics;
 
+import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -15,20 +16,18 @@ final class BlockedReadMetrics {
         int late = 0;
         for (MetricsSource.Partition partition : state.partitions()) {
             if (!partition.leaderHere()) continue;
-            ages.merge(partition.topic(), partition.undecided().ageMs(), Math::max);
-            if (partition.undecided().late()) late++;
+            ages.merge(partition.topic(), partition.unstable().ageMs(), Math::max);
+            if (partition.unstable().late()) late++;
         }
-        ages.entrySet().stream()
-                .limit(MAX_TOPICS)
-                .forEach(topic -> families.gauge(
-                        "chronik_last_stable_offset_age_seconds",
-                        "Longest time that one open transaction has held back the last stable offset of a partition.",
-                        topic.getValue() / 1e3,
-                        "topic",
-                        topic.getKey()));
+        Family age = families.gauge(
+                "chronik_last_stable_offset_age_seconds",
+                "Longest time that one open transaction has held back the last stable offset of a partition.",
+                "topic");
+        ages.entrySet().stream().limit(MAX_TOPICS).forEach(topic -> age.add(topic.getValue() / 1e3, topic.getKey()));
         families.gauge(
-                "kafka_server_replicamanager_partitionswithlatetransactionscount",
-                "Partitions led by this node with a transaction that is open longer than transaction.max.timeout.ms.",
-                late);
+                        "kafka_server_replicamanager_partitionswithlatetransactionscount",
+                        "Partitions led by this node with a transaction that has been open for longer than"
+                                + " transaction.max.timeout.ms plus a minute.")
+                .add(late);
     }
 }

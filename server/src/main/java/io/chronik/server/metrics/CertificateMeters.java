@@ -1,28 +1,29 @@
 package io.chronik.server.metrics;
 
+import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.tls.CertificateMeter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/// How long the certificates last that this node shows.
+/// The remaining validity of the certificates that this node presents.
 final class CertificateMeters implements CertificateMeter {
-    private static final double SECONDS_OF_A_DAY = 86_400;
+    private static final double SECONDS_PER_DAY = 86_400;
 
-    private final ConcurrentMap<String, Instant> ends = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, Instant> expiries = new ConcurrentHashMap<>();
 
     @Override
-    public void onCertificate(String shownBy, Instant end) {
-        ends.put(shownBy, end);
+    public void onCertificate(String shownBy, Instant expiry) {
+        expiries.put(shownBy, expiry);
     }
 
     void collect(MetricFamilies families, Instant now) {
-        ends.forEach((shownBy, end) -> families.gauge(
+        Family daysLeft = families.gauge(
                 "chronik_certificate_days_left",
-                "Days until the certificate ends that a listener, or the node, shows; negative when it has.",
-                Duration.between(now, end).toSeconds() / SECONDS_OF_A_DAY,
-                "shown_by",
-                shownBy));
+                "Days until the certificate of a listener or of the node expires. Negative once it has expired.",
+                "shown_by");
+        expiries.forEach((shownBy, expiry) ->
+                daysLeft.add(Duration.between(now, expiry).toSeconds() / SECONDS_PER_DAY, shownBy));
     }
 }

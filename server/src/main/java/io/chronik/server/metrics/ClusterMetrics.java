@@ -1,124 +1,163 @@
 package io.chronik.server.metrics;
 
+import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.metrics.MetricsSource.Partition;
 import io.chronik.server.metrics.MetricsSource.Raft;
 import io.chronik.server.metrics.MetricsSource.State;
-import io.chronik.server.metrics.MetricsSource.Topic;
-import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
-/// What a node tells about topics and the quorum, under the names of kafka_exporter and of Strimzi's rules for
-/// Kafka's own metrics. Series with a topic are bounded.
+/// The metrics of nodes, topics, partitions and the metadata quorum. They have the names that kafka_exporter and
+/// Strimzi's JMX rules give to Kafka's metrics.
 final class ClusterMetrics {
+    /// Limits the number of series for each partition metric.
     private static final int MAX_PARTITIONS = 20_000;
 
     private final MetricFamilies families;
+    private final State state;
+    private final List<Partition> led;
 
-    ClusterMetrics(MetricFamilies families) {
+    private ClusterMetrics(MetricFamilies families, State state) {
         this.families = families;
+        this.state = state;
+        this.led = state.partitions().stream().filter(Partition::leaderHere).toList();
     }
 
-    void collect(State state) {
-        families.gauge("kafka_brokers", "Nodes of the cluster.", state.nodes().size());
-        families.info(
-                "kafka_broker",
-                "A node of the cluster.",
-                state.nodes().stream()
-                        .map(node -> Labels.of("address", node.address(), "id", Integer.toString(node.id())))
-                        .toList());
-        partitions(state);
-        replicas(state);
-        raft(state.raft());
+    static void collect(MetricFamilies families, State state) {
+        ClusterMetrics metrics = new ClusterMetrics(families, state);
+        metrics.nodesAndTopics();
+        metrics.partitions();
+        metrics.replicas();
+        metrics.controllerAndStorage();
+        metrics.raft(state.raft());
     }
 
-    private void partitions(State state) {
-        for (Topic topic : state.topics()) {
-            families.gauge(
-                    "kafka_topic_partitions", "Partitions of a topic.", topic.partitions(), "topic", topic.name());
-        }
-        state.partitions().stream()
-                .filter(Partition::leaderHere)
+    private void nodesAndTopics() {
+        families.gauge("kafka_brokers", "Number of nodes in the cluster.")
+                .add(state.nodes().size());
+        Family nodes = families.info("kafka_broker", "Id and address of each node. Always 1.", "address", "id");
+        state.nodes().forEach(node -> nodes.add(1, node.address(), Integer.toString(node.id())));
+        Family partitions = families.gauge("kafka_topic_partitions", "Number of partitions of the topic.", "topic");
+        state.topics().forEach(topic -> partitions.add(topic.partitions(), topic.name()));
+    }
+
+    private void partitions() {
+        String exporter = "kafka_topic_partition_";
+        perPartition(exporter + "current_offset", "High watermark of the partition.", Partition::endOffset);
+        perPartition(exporter + "oldest_offset", "Log start offset of the partition.", Partition::startOffset);
+        perPartition(exporter + "in_sync_replica", "Number of replicas in the ISR.", Partition::inSync);
+        perPartition(exporter + "leader", "Node id of the partition's leader.", Partition::leader);
+        perPartition(
+                exporter + "leader_is_preferred",
+                "1 if the leader is the preferred replica, otherwise 0.",
+                p -> one(p.leader() == p.preferredLeader()));
+        perPartition(exporter + "replicas", "Number of replicas of the partition.", Partition::replicas);
+        perPartition(
+                exporter + "under_replicated_partition",
+                "1 if the ISR lacks some replicas, otherwise 0.",
+                p -> one(isUnderReplicated(p)));
+        perPartition("kafka_log_log_size", "Size of the leader's log, in bytes.", Partition::sizeBytes);
+
+        String jmx = "kafka_cluster_partition_";
+        perPartition(jmx + "replicascount", "Number of replicas of the partition.", Partition::replicas);
+        perPartition(
+                jmx + "underminisr",
+                "1 if the ISR is smaller than min.insync.replicas, otherwise 0.",
+                p -> one(isUnderMinIsr(p)));
+        perPartition(
+                jmx + "atminisr",
+                "1 if the size of the ISR equals min.insync.replicas, otherwise 0.",
+                p -> one(p.inSync() == p.minInSync()));
+        perPartition(
+                jmx + "laststableoffsetlag",
+                "Offsets between the last stable offset and the high watermark. read_committed consumers wait for them.",
+                p -> p.unstable().records());
+    }
+
+    /// Only the leader reports a partition, so that a sum over all nodes counts it once.
+    private void perPartition(String name, String help, ToLongFunction<Partition> value) {
+        Family family = families.gauge(name, help, "topic", "partition");
+        led.stream()
                 .limit(MAX_PARTITIONS)
-                .forEach(this::partition);
+                .forEach(p -> family.add(value.applyAsLong(p), p.topic(), Integer.toString(p.partition())));
     }
 
-    private void partition(Partition p) {
-        String[] labels = {"topic", p.topic(), "partition", Integer.toString(p.partition())};
-        String prefix = "kafka_topic_partition_";
-        families.gauge(prefix + "current_offset", "End of what consumers see.", p.endOffset(), labels);
-        families.gauge(prefix + "oldest_offset", "First offset kept.", p.startOffset(), labels);
-        families.gauge(prefix + "in_sync_replica", "Replicas in sync.", p.inSync(), labels);
-        families.gauge(prefix + "leader", "Node id of the leader.", p.leader(), labels);
-        families.gauge(prefix + "leader_is_preferred", "1 if it is.", one(p.leader() == p.preferredLeader()), labels);
-        families.gauge(prefix + "replicas", "Replicas.", p.replicas(), labels);
-        families.gauge(prefix + "under_replicated_partition", "1 if it is.", one(p.inSync() < p.replicas()), labels);
-        families.gauge("kafka_log_log_size", "Bytes on disk.", p.sizeBytes(), labels);
-        families.gauge("kafka_cluster_partition_replicascount", "Replicas.", p.replicas(), labels);
-        families.gauge("kafka_cluster_partition_underminisr", "1 if it is.", one(p.inSync() < p.minInSync()), labels);
+    private void replicas() {
+        String prefix = "kafka_server_replicamanager_";
+        families.gauge(prefix + "partitioncount", "Replicas on this node.")
+                .add(state.partitions().size());
+        families.gauge(prefix + "leadercount", "Partitions that this node leads.")
+                .add(led.size());
         families.gauge(
-                "kafka_cluster_partition_laststableoffsetlag",
-                "Records that readers of committed ones can't have yet.",
-                p.undecided().records(),
-                labels);
-        families.gauge("kafka_cluster_partition_atminisr", "1 if it is.", one(p.inSync() == p.minInSync()), labels);
+                        prefix + "underreplicatedpartitions",
+                        "Partitions led by this node whose ISR lacks some replicas.")
+                .add(countLed(ClusterMetrics::isUnderReplicated));
+        families.gauge(
+                        prefix + "underminisrpartitioncount",
+                        "Partitions led by this node whose ISR is below min.insync.replicas. They reject acks=all.")
+                .add(countLed(ClusterMetrics::isUnderMinIsr));
+        families.gauge(prefix + "offlinereplicacount", "Replicas on this node that are lost or cannot be opened.")
+                .add(state.offlineReplicas());
     }
 
-    private void replicas(State state) {
-        int leaders = 0;
-        int underReplicated = 0;
-        int underMin = 0;
-        for (Partition partition : state.partitions()) {
-            if (!partition.leaderHere()) continue;
-            leaders++;
-            if (partition.inSync() < partition.replicas()) underReplicated++;
-            if (partition.inSync() < partition.minInSync()) underMin++;
-        }
-        String manager = "kafka_server_replicamanager_";
+    private void controllerAndStorage() {
+        String prefix = "kafka_controller_kafkacontroller_";
+        families.gauge(prefix + "activecontrollercount", "1 on the active controller, otherwise 0.")
+                .add(one(state.activeController()));
         families.gauge(
-                manager + "partitioncount", "Replicas here.", state.partitions().size());
-        families.gauge(manager + "leadercount", "Partitions led here.", leaders);
-        families.gauge(manager + "underreplicatedpartitions", "Led here.", underReplicated);
-        families.gauge(manager + "underminisrpartitioncount", "Led here.", underMin);
+                        prefix + "offlinepartitionscount",
+                        "Partitions without a leader. 0 except on the active controller.")
+                .add(state.offlinePartitions());
+        families.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Log directories that have failed.")
+                .add(state.offlineLogDirectories());
         families.gauge(
-                manager + "offlinereplicacount",
-                "Replicas here that are lost, or whose logs can't be opened.",
-                state.offlineReplicas());
-        String controller = "kafka_controller_kafkacontroller_";
-        families.gauge(
-                controller + "activecontrollercount", "1 on the active controller.", one(state.activeController()));
-        families.gauge(
-                controller + "offlinepartitionscount",
-                "Partitions without a leader, told by the controller.",
-                state.offlinePartitions());
-        families.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Failed disks.", state.offlineLogDirectories());
-        families.gauge("chronik_storage_state", "0 works, 1 impaired, 2 offline.", state.storage());
+                        "chronik_storage_state",
+                        "State of the log directory: 0 healthy, 1 low on space or damaged, 2 offline.")
+                .add(state.storage());
     }
 
     private void raft(Raft raft) {
         String prefix = "kafka_server_raftmetrics_";
-        families.gauge(prefix + "current_leader", "Node id, -1 for none.", raft.leaderId());
-        families.gauge(prefix + "current_vote", "Node id voted for in this epoch, -1 for none.", raft.votedId());
-        families.gauge(prefix + "current_epoch", "Epoch of the quorum.", raft.epoch());
-        families.gauge(prefix + "high_watermark", "Committed end of the metadata log.", raft.highWatermark());
-        families.gauge(prefix + "log_end_offset", "End of the metadata log.", raft.endOffset());
+        families.gauge(prefix + "current_leader", "Node id of the metadata quorum's leader, or -1.")
+                .add(raft.leaderId());
+        families.gauge(prefix + "current_vote", "Node id that this node voted for in this epoch, or -1.")
+                .add(raft.votedId());
+        families.gauge(prefix + "current_epoch", "Epoch of the metadata quorum.")
+                .add(raft.epoch());
+        families.gauge(prefix + "high_watermark", "High watermark of the metadata log.")
+                .add(raft.highWatermark());
+        families.gauge(prefix + "log_end_offset", "End offset of the metadata log.")
+                .add(raft.endOffset());
         families.gauge(
-                prefix + "commit_latency_avg",
-                "Milliseconds to commit an entry, on the leader.",
-                raft.commitLatencyAvgMs());
+                        prefix + "commit_latency_avg",
+                        "Average time to commit a metadata record, in milliseconds. Leader only.")
+                .add(raft.commitLatencyAvgMs());
+        families.gauge(prefix + "append_records_rate", "Metadata records appended per second. Leader only.")
+                .add(raft.appendRecordsRate());
+        families.gauge(prefix + "fetch_records_rate", "Metadata records fetched from the leader per second.")
+                .add(raft.fetchRecordsRate());
         families.gauge(
-                prefix + "append_records_rate", "Entries appended a second, on the leader.", raft.appendRecordsRate());
-        families.gauge(
-                prefix + "fetch_records_rate", "Entries fetched from the leader a second.", raft.fetchRecordsRate());
-        families.gauge(
-                prefix + "current_state",
-                "1 for the state it is in.",
-                1,
-                "state",
-                raft.state().equals("leader") ? "leader" : "follower",
-                "current_state",
-                raft.state());
+                        prefix + "current_state",
+                        "Role of this node in the metadata quorum. Always 1.",
+                        "state",
+                        "current_state")
+                .add(1, raft.state().equals("leader") ? "leader" : "follower", raft.state());
     }
 
-    private static long one(boolean yes) {
-        return yes ? 1 : 0;
+    private long countLed(Predicate<Partition> condition) {
+        return led.stream().filter(condition).count();
+    }
+
+    private static boolean isUnderReplicated(Partition partition) {
+        return partition.inSync() < partition.replicas();
+    }
+
+    private static boolean isUnderMinIsr(Partition partition) {
+        return partition.inSync() < partition.minInSync();
+    }
+
+    private static long one(boolean condition) {
+        return condition ? 1 : 0;
     }
 }

@@ -1,30 +1,32 @@
 package io.chronik.server.metrics;
 
+import io.chronik.server.metrics.MetricFamilies.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/// What this process had the disk read and write, as Linux counts it.
+/// The bytes that this process has read from and written to storage, as Linux counts them.
 final class DiskIoMetrics {
     private static final Path COUNTS = Path.of("/proc/self/io");
     private static final String PREFIX = "kafka_server_kafkaserver_linux_disk_";
 
     private DiskIoMetrics() {}
 
-    /// Other systems have no such file, and some containers do not let it be read.
+    /// Adds no samples on other operating systems, or in containers that hide the file.
     static void collect(MetricFamilies families) {
+        Family read = families.gauge(PREFIX + "read_bytes", "Bytes that the process has read from disk. Linux only.");
+        Family written =
+                families.gauge(PREFIX + "write_bytes", "Bytes that the process has written to disk. Linux only.");
         List<String> lines;
         try {
             lines = Files.readAllLines(COUNTS);
-        } catch (IOException notHere) {
+        } catch (IOException unavailable) {
             return;
         }
-        find(lines, "read_bytes")
-                .ifPresent(bytes -> families.gauge(PREFIX + "read_bytes", "Read from the disk.", bytes));
-        find(lines, "write_bytes")
-                .ifPresent(bytes -> families.gauge(PREFIX + "write_bytes", "Written to the disk.", bytes));
+        find(lines, "read_bytes").ifPresent(read::add);
+        find(lines, "write_bytes").ifPresent(written::add);
     }
 
     /// Lines are `name: number`.

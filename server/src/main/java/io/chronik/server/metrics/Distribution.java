@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts values in buckets with fixed bounds. Any thread, no locks; a reader sees counts that may be a few apart.
+/// Counts values in buckets with fixed bounds. Thread-safe without locks, so a reader may see slightly uneven counts.
 final class Distribution {
     /// Inclusive upper bounds, rising; values above the last are counted too.
     private final long[] bounds;

@@ -1,11 +1,11 @@
 package io.chronik.server.metrics;
 
-/// How idle some threads were lately, by the processor time that they have used. Kept by scrapes; between
-/// [#WINDOW_NS] and twice that goes into the answer, however many ask.
+/// Computes the recent idle share of some threads from their CPU time. Scrapes supply the samples. However often they
+/// come, the result covers between one and two times [#WINDOW_NS].
 final class IdleShare {
     static final long WINDOW_NS = 30_000_000_000L;
 
-    /// `cpuNs`: of all the threads, since each began.
+    /// `cpuNs` is the total CPU time of all the threads since they started.
     record Sample(long atNs, long cpuNs) {}
 
     private Sample older;

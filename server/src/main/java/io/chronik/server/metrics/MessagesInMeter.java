@@ -1,6 +1,7 @@
 package io.chronik.server.metrics;
 
 import io.chronik.replication.Partition;
+import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.partitions.LeadershipListener;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,24 +10,22 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 
-/// Messages that were appended here by producers, in all and by topic, since the process started.
+/// Counts the records that producers have appended on this node since the process started, in total and by topic.
 ///
-/// Offsets count messages, so nothing is counted on their way in: what a partition's offsets grew by while it was led
-/// here is enough. It stays in the sum when the topic is deleted or the leader is another one. Called on partitions'
-/// lanes and by scrapes.
+/// The produce path counts nothing. Offsets already count records, so it is enough to know by how much a partition's
+/// high watermark grew while this node was its leader. That amount stays in the total when the topic is deleted or the
+/// leader changes. Called on the partitions' lanes and by scrapes.
 final class MessagesInMeter implements LeadershipListener {
     private static final int MAX_TOPICS = 20_000;
-    private static final String NAME = "kafka_server_brokertopicmetrics_messagesin";
-    private static final String HELP = "Messages appended and committed.";
 
-    /// `from`: the end of the log at the election.
+    /// `from` is the log end offset at the election.
     private record Leadership(long from, LongSupplier highWatermark) {
         long messages() {
             return Math.max(0, highWatermark.getAsLong() - from);
         }
     }
 
-    /// Guarded by this, as the next ones: a scrape must find each message in one place.
+    /// This and the following fields are guarded by `this`, so that a scrape counts each record exactly once.
     private final Map<TopicIdPartition, Leadership> led = new HashMap<>();
 
     private final Map<String, Long> endedByTopic = new HashMap<>();
@@ -40,7 +39,7 @@ final class MessagesInMeter implements LeadershipListener {
                 () -> partition.view().highWatermark());
     }
 
-    /// An epoch after which the same node leads goes on.
+    /// If this node stays the leader in a new epoch, the count continues.
     synchronized void onLeading(TopicIdPartition partition, long endOffset, LongSupplier highWatermark) {
         led.putIfAbsent(partition, new Leadership(endOffset, highWatermark));
     }
@@ -64,7 +63,7 @@ final class MessagesInMeter implements LeadershipListener {
         return ended + led.values().stream().mapToLong(Leadership::messages).sum();
     }
 
-    /// Topics that are not `here` any more have no series.
+    /// Drops the series of topics that are no longer `here`.
     synchronized void collect(MetricFamilies families, Predicate<String> here) {
         endedByTopic.keySet().removeIf(here.negate());
         Map<String, Long> byTopic = new TreeMap<>(endedByTopic);
@@ -74,10 +73,14 @@ final class MessagesInMeter implements LeadershipListener {
             all += messages;
             byTopic.merge(each.getKey().topic(), messages, Long::sum);
         }
-        families.counter(NAME, HELP, all);
+        Family messagesIn = families.counter(
+                "kafka_server_brokertopicmetrics_messagesin",
+                "Records appended and committed while this node was the leader.",
+                "topic");
+        messagesIn.add(all);
         byTopic.entrySet().stream()
                 .filter(topic -> here.test(topic.getKey()))
                 .limit(MAX_TOPICS)
-                .forEach(topic -> families.counter(NAME, HELP, topic.getValue(), "topic", topic.getKey()));
+                .forEach(topic -> messagesIn.add(topic.getValue(), topic.getKey()));
     }
 }

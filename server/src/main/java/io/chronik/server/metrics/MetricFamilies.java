@@ -2,94 +2,150 @@ package io.chronik.server.metrics;
 
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
+import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
+import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.prometheus.metrics.model.snapshots.Quantile;
 import io.prometheus.metrics.model.snapshots.Quantiles;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot;
+import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
-/// Collects the samples of one scrape by family. Labels are given as name, value, name, value…
+/// The metrics of one scrape. A collector declares each metric once, and then adds a sample for each series:
+///
+///     Family size = families.gauge("kafka_log_log_size", "Size of the log.", "topic", "partition");
+///     for (var log : logs) size.add(log.bytes(), log.topic(), log.partition());
+///
+/// Declare a metric even if it has no samples. The scrape omits it, but the metrics reference lists it. Used by one
+/// thread.
 public final class MetricFamilies {
     private static final double[] QUANTILES = {0.5, 0.75, 0.95, 0.98, 0.99, 0.999};
 
-    private final Map<String, GaugeSnapshot.Builder> gauges = new LinkedHashMap<>();
-    private final Map<String, CounterSnapshot.Builder> counters = new LinkedHashMap<>();
-    private final Map<String, SummarySnapshot.Builder> summaries = new LinkedHashMap<>();
-    private final MetricSnapshots.Builder others = MetricSnapshots.builder();
+    /// `name` is as Prometheus sees it, with the suffix of its type.
+    public record Definition(String name, String type, List<String> labels, String help) {}
 
-    public void gauge(String name, String help, long value, String... labels) {
-        gauge(name, help, (double) value, labels);
+    /// The series of one metric. Label values are given in the order of the declared names. A sample without label
+    /// values is the total over all series.
+    public static final class Family {
+        private final String[] labelNames;
+        private final BiConsumer<Double, Labels> samples;
+
+        private Family(String[] labelNames, BiConsumer<Double, Labels> samples) {
+            this.labelNames = labelNames;
+            this.samples = samples;
+        }
+
+        public void add(long value, String... labelValues) {
+            add((double) value, labelValues);
+        }
+
+        public void add(double value, String... labelValues) {
+            samples.accept(value, labelValues.length == 0 ? Labels.EMPTY : Labels.of(labelNames, labelValues));
+        }
     }
 
-    public void gauge(String name, String help, double value, String... labels) {
-        gauges.computeIfAbsent(name, key -> GaugeSnapshot.builder().name(key).help(help))
-                .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
+    /// The series of a summary, with quantiles since the start of the process.
+    @FunctionalInterface
+    interface SummaryFamily {
+        void add(Distribution values, String labelValue);
+    }
+
+    private final List<Definition> definitions = new ArrayList<>();
+    private final List<Supplier<MetricSnapshot>> snapshots = new ArrayList<>();
+
+    MetricFamilies() {}
+
+    public Family gauge(String name, String help, String... labelNames) {
+        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
+        declare(new Definition(name, "gauge", List.of(labelNames), help), gauge::build);
+        return new Family(
+                labelNames,
+                (value, labels) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
                         .value(value)
-                        .labels(Labels.of(labels))
-                        .build());
+                        .labels(labels)
+                        .build()));
     }
 
-    /// `name` without `_total`, which is added.
-    public void counter(String name, String help, long value, String... labels) {
-        counters.computeIfAbsent(
-                        name, key -> CounterSnapshot.builder().name(key).help(help))
-                .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
-                        .value((double) value)
-                        .labels(Labels.of(labels))
-                        .build());
+    /// `name` is without `_total`, which is appended.
+    public Family counter(String name, String help, String... labelNames) {
+        CounterSnapshot.Builder counter = CounterSnapshot.builder().name(name).help(help);
+        declare(new Definition(name + "_total", "counter", List.of(labelNames), help), counter::build);
+        return new Family(
+                labelNames,
+                (value, labels) -> counter.dataPoint(CounterDataPointSnapshot.builder()
+                        .value(value)
+                        .labels(labels)
+                        .build()));
     }
 
-    /// Quantiles since the start of the process; `perUnit` values of the distribution are one unit of the metric.
-    void summary(String name, String help, Distribution values, double perUnit, String... labels) {
-        long[] counts = values.counts();
-        Quantile[] quantiles = Arrays.stream(QUANTILES)
-                .mapToObj(quantile -> new Quantile(quantile, values.quantile(quantile, counts) / perUnit))
-                .toArray(Quantile[]::new);
-        summaries
-                .computeIfAbsent(
-                        name, key -> SummarySnapshot.builder().name(key).help(help))
-                .dataPoint(SummarySnapshot.SummaryDataPointSnapshot.builder()
-                        .count(Arrays.stream(counts).sum())
-                        .sum(values.sum() / perUnit)
-                        .quantiles(Quantiles.of(quantiles))
-                        .labels(Labels.of(labels))
-                        .build());
+    /// A gauge whose series all have the value 1. `name` is without `_info`, which is appended.
+    Family info(String name, String help, String... labelNames) {
+        InfoSnapshot.Builder info = InfoSnapshot.builder().name(name).help(help);
+        declare(new Definition(name + "_info", "gauge", List.of(labelNames), help), info::build);
+        return new Family(
+                labelNames,
+                (_, labels) -> info.dataPoint(
+                        InfoDataPointSnapshot.builder().labels(labels).build()));
     }
 
+    /// The values of a distribution are divided by `perUnit`.
+    SummaryFamily summary(String name, String help, double perUnit, String labelName) {
+        SummarySnapshot.Builder summary = SummarySnapshot.builder().name(name).help(help);
+        declare(new Definition(name, "summary", List.of(labelName), help), summary::build);
+        return (values, labelValue) -> {
+            long[] counts = values.counts();
+            Quantile[] quantiles = Arrays.stream(QUANTILES)
+                    .mapToObj(quantile -> new Quantile(quantile, values.quantile(quantile, counts) / perUnit))
+                    .toArray(Quantile[]::new);
+            summary.dataPoint(SummaryDataPointSnapshot.builder()
+                    .count(Arrays.stream(counts).sum())
+                    .sum(values.sum() / perUnit)
+                    .quantiles(Quantiles.of(quantiles))
+                    .labels(Labels.of(labelName, labelValue))
+                    .build());
+        };
+    }
+
+    /// Declares a histogram and adds its only series. The values of the distribution are divided by `perUnit`.
     void histogram(String name, String help, Distribution values, double perUnit) {
         long[] bounds = values.bounds();
         double[] units = new double[bounds.length + 1];
         for (int i = 0; i < bounds.length; i++) units[i] = bounds[i] / perUnit;
         units[bounds.length] = Double.POSITIVE_INFINITY;
-        others.metricSnapshot(HistogramSnapshot.builder()
+        HistogramSnapshot.Builder histogram = HistogramSnapshot.builder()
                 .name(name)
                 .help(help)
-                .dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()
+                .dataPoint(HistogramDataPointSnapshot.builder()
                         .classicHistogramBuckets(ClassicHistogramBuckets.of(units, values.counts()))
                         .sum(values.sum() / perUnit)
-                        .build())
-                .build());
+                        .build());
+        declare(new Definition(name, "histogram", List.of(), help), histogram::build);
     }
 
-    /// `name` without `_info`, which is added.
-    void info(String name, String help, Iterable<Labels> each) {
-        InfoSnapshot.Builder info = InfoSnapshot.builder().name(name).help(help);
-        for (Labels labels : each)
-            info.dataPoint(
-                    InfoSnapshot.InfoDataPointSnapshot.builder().labels(labels).build());
-        others.metricSnapshot(info.build());
+    private void declare(Definition definition, Supplier<MetricSnapshot> snapshot) {
+        definitions.add(definition);
+        snapshots.add(snapshot);
+    }
+
+    List<Definition> definitions() {
+        return List.copyOf(definitions);
     }
 
     MetricSnapshots build() {
-        gauges.values().forEach(family -> others.metricSnapshot(family.build()));
-        counters.values().forEach(family -> others.metricSnapshot(family.build()));
-        summaries.values().forEach(family -> others.metricSnapshot(family.build()));
-        return others.build();
+        return new MetricSnapshots(snapshots.stream()
+                .map(Supplier::get)
+                .filter(snapshot -> !snapshot.getDataPoints().isEmpty())
+                .toList());
     }
 }

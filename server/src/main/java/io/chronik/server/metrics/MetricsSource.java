@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is known elsewhere and only looked up when somebody scrapes. Called on an HTTP thread; may take a moment,
-/// and may be called by several at once.
+/// The state of the node that a scrape reads from other components. Called on HTTP threads, possibly by several at
+/// once; may block briefly.
 @FunctionalInterface
 public interface MetricsSource {
     /// Empty before the node knows its cluster, and while it leaves it.
     Optional<State> state();
 
-    /// @param topics the topics that this node tells of: each is told of by one node
-    /// @param partitions those with a replica here
-    /// @param offlinePartitions partitions of the cluster that nobody leads, 0 unless this is the active controller
-    /// @param offlineReplicas replicas that are assigned here and that nobody is served from
-    /// @param storage 0 all log directories work, 1 one is low on space or damaged, 2 one is offline
+    /// @param topics the topics that this node reports; exactly one node reports each topic
+    /// @param partitions the partitions with a replica on this node
+    /// @param offlinePartitions the partitions without a leader; 0 unless this is the active controller
+    /// @param offlineReplicas the replicas that are assigned to this node and cannot be served
+    /// @param storage 0 if all log directories work, 1 if one is low on space or damaged, 2 if one is offline
     record State(
             List<Node> nodes,
             List<Topic> topics,
@@ -56,16 +56,19 @@ public interface MetricsSource {
             long startOffset,
             long endOffset,
             long sizeBytes,
-            UnstableRecords undecided) {}
+            UnstableRecords unstable) {}
 
-    /// What readers of committed records can't have yet: how many records there are from the last stable offset to
-    /// the high watermark, for how long they have waited for the same transaction, and whether it may last as long.
+    /// The records from the last stable offset to the high watermark, which `read_committed` consumers cannot read
+    /// yet.
+    ///
+    /// @param ageMs for how long the same transaction has held them back
+    /// @param late whether that is longer than any transaction may last
     record UnstableRecords(long records, long ageMs, boolean late) {
         public static final UnstableRecords NONE = new UnstableRecords(0, 0, false);
     }
 
-    /// What the Raft library measures, under its own names. `state` is its word for what this node is; rates are a
-    /// second's, and NaN stands for the average of nothing.
+    /// The measurements of Kafka's Raft library. `state` is its name for this node's role. Rates are per second, and
+    /// an average without samples is NaN.
     record Raft(
             String state,
             int leaderId,

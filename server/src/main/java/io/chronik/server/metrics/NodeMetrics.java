@@ -3,6 +3,7 @@ package io.chronik.server.metrics;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
 import io.chronik.server.memory.NodeMemory;
+import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.partitions.LeadershipListener;
@@ -29,8 +30,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// All metrics of a node. The meters are counted into from anywhere; the Prometheus library and the JVM's metrics
-/// are loaded by the first scrape, and what others know is asked for by each scrape.
+/// All metrics of a node. Other parts of the node count into its meters from any thread. Each scrape also reads the
+/// [MetricsSource] and calls the features' collectors. The first scrape loads the Prometheus library.
 public final class NodeMetrics {
     /// Loaded on first use.
     private static final class Jvm {
@@ -42,13 +43,12 @@ public final class NodeMetrics {
             JvmMetrics.builder().register(REGISTRY);
         }
 
-        /// The name that exporters gave it before `jvm_memory_used_bytes`; dashboards ask for both.
+        /// Dashboards use both the old and the new name of this metric.
         static void collect(MetricFamilies families) {
             MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
-            String name = "jvm_memory_bytes_used";
-            String help = "As jvm_memory_used_bytes.";
-            families.gauge(name, help, memory.getHeapMemoryUsage().getUsed(), "area", "heap");
-            families.gauge(name, help, memory.getNonHeapMemoryUsage().getUsed(), "area", "nonheap");
+            Family used = families.gauge("jvm_memory_bytes_used", "Older name of jvm_memory_used_bytes.", "area");
+            used.add(memory.getHeapMemoryUsage().getUsed(), "heap");
+            used.add(memory.getNonHeapMemoryUsage().getUsed(), "nonheap");
         }
 
         private Jvm() {}
@@ -102,7 +102,7 @@ public final class NodeMetrics {
         return sentinel;
     }
 
-    /// Where the factor by which the session timeout is extended is read.
+    /// Sets the source of the factor by which overload extends the session timeout.
     public void timeoutFactor(IntSupplier current) {
         timeoutFactor = current;
     }
@@ -111,7 +111,7 @@ public final class NodeMetrics {
         return certificates;
     }
 
-    /// For the registry of partitions, before it opens any.
+    /// Must be added to the partition registry before it opens a partition.
     public LeadershipListener leadership() {
         return led;
     }
@@ -121,9 +121,9 @@ public final class NodeMetrics {
         return new MeteredTransport(transport, raftChannel);
     }
 
-    /// A round of the disk syncer: see [io.chronik.log.sync.DiskSyncer.Listener]. Any thread.
+    /// Records a group commit; see [io.chronik.log.sync.DiskSyncer.Listener]. Any thread.
     public void onSyncRound(int clients, long bytes, long durationNs) {
-        storage.onRound(clients, bytes, durationNs);
+        storage.onGroupCommit(clients, bytes, durationNs);
     }
 
     public void onSyncFailed() {
@@ -150,9 +150,9 @@ public final class NodeMetrics {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /// What there is now. May take milliseconds; several at once are fine.
+    /// Takes a snapshot of all metrics. May block briefly. Thread-safe.
     public Scrape scrape() {
-        MetricSnapshots own = own();
+        MetricSnapshots own = collect().build();
         MetricSnapshots jvm = Jvm.REGISTRY.scrape();
         return out -> {
             PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
@@ -161,14 +161,19 @@ public final class NodeMetrics {
         };
     }
 
-    private MetricSnapshots own() {
+    /// The metrics that a scrape would declare now, without those of the JVM. The metrics reference is made of these.
+    public List<MetricFamilies.Definition> definitions() {
+        return collect().definitions();
+    }
+
+    private MetricFamilies collect() {
         MetricFamilies families = new MetricFamilies();
         Optional<State> state = source.state();
-        state.ifPresent(new ClusterMetrics(families)::collect);
+        state.ifPresent(now -> ClusterMetrics.collect(families, now));
         state.ifPresent(now -> BlockedReadMetrics.collect(families, now));
         Optional<Set<String>> known = state.map(State::topicsHere);
         known.ifPresent(topics::expect);
-        // While nobody knows which topics are here, what was counted stays.
+        // While it is unknown which topics this node has, all series are kept.
         Predicate<String> here = topic -> known.isEmpty() || known.get().contains(topic);
         led.collect(families, here);
         topics.collect(families, here);
@@ -177,9 +182,9 @@ public final class NodeMetrics {
         replication.collect(families);
         sentinel.collect(families);
         families.gauge(
-                "chronik_overload_timeout_factor",
-                "Factor by which the session timeout is extended because the machine is overloaded; 1 if it is not.",
-                timeoutFactor.getAsInt());
+                        "chronik_overload_timeout_factor",
+                        "Factor by which the session timeout is extended because the machine is overloaded; 1 if it is not.")
+                .add(timeoutFactor.getAsInt());
         MemoryMetrics.collect(families, memory.get());
         certificates.collect(families, Instant.now());
         raftChannel.collect(families);
@@ -187,6 +192,6 @@ public final class NodeMetrics {
         Jvm.collect(families);
         DiskIoMetrics.collect(families);
         collectors.forEach(collector -> collector.collect(families));
-        return families.build();
+        return families;
     }
 }

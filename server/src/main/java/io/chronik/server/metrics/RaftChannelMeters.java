@@ -6,21 +6,24 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
-/// What this node asks others for the metadata quorum's sake, and their answers. Bytes are those of the messages,
-/// without headers.
+/// The Raft requests that this node sends for the metadata quorum, and their responses. Sizes exclude headers.
 final class RaftChannelMeters implements MeteredTransport.Meter {
     private static final String PREFIX = "kafka_server_raftchannelmetrics_";
 
     private final LongAdder requests = new LongAdder();
-    private final LongAdder answers = new LongAdder();
+    private final LongAdder responses = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();
     private final LongAdder bytesIn = new LongAdder();
 
     void collect(MetricFamilies families) {
-        families.counter(PREFIX + "request", "Requests to other voters.", requests.sum());
-        families.counter(PREFIX + "response", "Answers of other voters.", answers.sum());
-        families.counter(PREFIX + "outgoing_byte", "Bytes of requests to other voters.", bytesOut.sum());
-        families.counter(PREFIX + "incoming_byte", "Bytes of answers of other voters.", bytesIn.sum());
+        families.counter(PREFIX + "request", "Raft requests sent to other voters.")
+                .add(requests.sum());
+        families.counter(PREFIX + "response", "Raft responses received from other voters.")
+                .add(responses.sum());
+        families.counter(PREFIX + "outgoing_byte", "Bytes of Raft requests sent, without headers.")
+                .add(bytesOut.sum());
+        families.counter(PREFIX + "incoming_byte", "Bytes of Raft responses received, without headers.")
+                .add(bytesIn.sum());
     }
 
     @Override
@@ -30,12 +33,12 @@ final class RaftChannelMeters implements MeteredTransport.Meter {
     }
 
     @Override
-    public void onResponse(ApiMessage answer) {
-        answers.increment();
-        bytesIn.add(sizeBytes(answer));
+    public void onResponse(ApiMessage response) {
+        responses.increment();
+        bytesIn.add(sizeBytes(response));
     }
 
-    /// 0 for the rare one that the newest version of its kind can't say. Counting must not stop the quorum.
+    /// 0 for the rare message that its newest version cannot encode, because counting must not stop the quorum.
     private static int sizeBytes(ApiMessage message) {
         try {
             return message.size(new ObjectSerializationCache(), message.highestSupportedVersion());

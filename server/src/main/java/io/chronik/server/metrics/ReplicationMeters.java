@@ -1,12 +1,13 @@
 package io.chronik.server.metrics;
 
+import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.replica.ReplicaKey;
 import io.chronik.server.replica.ReplicationMeter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Replication, under the names of Kafka's own metrics.
+/// ISR changes, unclean elections, replication throttles and follower lag, under Kafka's names where it has them.
 public final class ReplicationMeters implements ReplicationMeter {
     private final LongAdder shrinks = new LongAdder();
     private final LongAdder expands = new LongAdder();
@@ -58,26 +59,33 @@ public final class ReplicationMeters implements ReplicationMeter {
 
     void collect(MetricFamilies families) {
         String manager = "kafka_server_replicamanager_";
-        families.counter(manager + "isrshrinks", "In-sync sets made smaller by leaders here.", shrinks.sum());
-        families.counter(manager + "isrexpands", "In-sync sets made larger by leaders here.", expands.sum());
         families.counter(
-                "kafka_controller_controllerstats_uncleanleaderelections",
-                "Elections of this node where it was not in sync.",
-                uncleanElections.sum());
+                        manager + "isrshrinks",
+                        "ISR shrinks by leaders on this node, each because a follower lagged for longer than"
+                                + " replica.lag.time.max.ms. Removals by the controller (fenced nodes, lost replicas)"
+                                + " are not counted.")
+                .add(shrinks.sum());
+        families.counter(manager + "isrexpands", "ISR expansions by leaders on this node.")
+                .add(expands.sum());
         families.counter(
-                "chronik_replication_lost_records",
-                "Committed records of replicas here that were cut, because an unclean leader does not have them.",
-                recordsLost.sum());
-        String throttled = "chronik_replication_throttled_bytes";
-        String help = "Bytes copied to replicas that are not in sync, under the throttle of their leader or follower.";
-        families.counter(throttled, help, throttledSent.sum(), "side", "leader");
-        families.counter(throttled, help, throttledFetched.sum(), "side", "follower");
+                        "kafka_controller_controllerstats_uncleanleaderelections",
+                        "Times that this node became the leader of a partition without being in its ISR.")
+                .add(uncleanElections.sum());
+        families.counter(
+                        "chronik_replication_lost_records",
+                        "Committed records that replicas on this node truncated after an unclean leader election.")
+                .add(recordsLost.sum());
+        Family throttled = families.counter(
+                "chronik_replication_throttled_bytes",
+                "Bytes copied to replicas outside the ISR under the leader or follower replication throttle.",
+                "side");
+        throttled.add(throttledSent.sum(), "leader");
+        throttled.add(throttledFetched.sum(), "follower");
         long maxLag = lags.values().stream().mapToLong(Long::longValue).max().orElse(0);
         families.gauge(
-                "kafka_server_replicafetchermanager_maxlag",
-                "Records that the follower here that is furthest behind has not had of what is committed.",
-                maxLag,
-                "clientId",
-                "Replica");
+                        "kafka_server_replicafetchermanager_maxlag",
+                        "Largest number of committed records that a follower replica on this node lacks.",
+                        "clientId")
+                .add(maxLag, "Replica");
     }
 }

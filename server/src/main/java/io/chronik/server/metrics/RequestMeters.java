@@ -1,12 +1,14 @@
 package io.chronik.server.metrics;
 
+import io.chronik.server.metrics.MetricFamilies.Family;
 import io.chronik.server.net.NetworkMeter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// How long requests take, by their name, and how many connections there are, by listener.
+/// The latency and size of requests by API, and the number of connections by listener.
 final class RequestMeters implements NetworkMeter {
     private static final double NS_PER_MS = 1e6;
     private static final String PREFIX = "kafka_network_requestmetrics_";
@@ -22,17 +24,18 @@ final class RequestMeters implements NetworkMeter {
         final Distribution remote = times();
         final Distribution send = times();
         final LongAdder requestBytes = new LongAdder();
-        final LongAdder replyBytes = new LongAdder();
+        final LongAdder responseBytes = new LongAdder();
     }
 
-    /// Made when a kind of request is first seen; read without a lock.
+    /// An entry is created by the first request of its API, and is read without a lock.
     private final Map<ApiKeys, Times> byApi = new ConcurrentHashMap<>();
 
     private final Map<String, LongAdder> connections = new ConcurrentHashMap<>();
-    private final Map<String, LongAdder> refused = new ConcurrentHashMap<>();
+    private final Map<String, LongAdder> tlsRejections = new ConcurrentHashMap<>();
 
     @Override
-    public void onResponse(ApiKeys api, int requestBytes, long replyBytes, long localNs, long remoteNs, long sendNs) {
+    public void onResponse(
+            ApiKeys api, int requestBytes, long responseBytes, long localNs, long remoteNs, long sendNs) {
         Times times = byApi.get(api);
         if (times == null) times = byApi.computeIfAbsent(api, _ -> new Times());
         times.total.observe(localNs + remoteNs + sendNs);
@@ -40,7 +43,7 @@ final class RequestMeters implements NetworkMeter {
         times.remote.observe(remoteNs);
         times.send.observe(sendNs);
         times.requestBytes.add(requestBytes);
-        times.replyBytes.add(replyBytes);
+        times.responseBytes.add(responseBytes);
     }
 
     @Override
@@ -50,40 +53,34 @@ final class RequestMeters implements NetworkMeter {
 
     @Override
     public void onTlsRejected(String listener) {
-        refused.computeIfAbsent(listener, _ -> new LongAdder()).increment();
+        tlsRejections.computeIfAbsent(listener, _ -> new LongAdder()).increment();
     }
 
     void collect(MetricFamilies families) {
-        refused.forEach((listener, count) -> families.counter(
-                "chronik_tls_refused",
-                "Connections that did not get through their TLS handshake.",
-                count.sum(),
-                "listener",
-                listener));
-        byApi.forEach((api, times) -> collect(families, api, times));
-        connections.forEach((listener, count) -> families.gauge(
+        Family rejected = families.counter(
+                "chronik_tls_refused", "Connections that were closed because TLS failed or was missing.", "listener");
+        tlsRejections.forEach((listener, count) -> rejected.add(count.sum(), listener));
+        Family open = families.gauge(
                 "kafka_server_socket_server_metrics_connection_count",
                 "Open connections.",
-                count.sum(),
                 "listener",
-                listener,
-                "networkProcessor",
-                "all"));
+                "networkProcessor");
+        connections.forEach((listener, count) -> open.add(count.sum(), listener, "all"));
+
+        time(families, "totaltimems", "Time from receiving a request to sending its response", times -> times.total);
+        time(families, "localtimems", "Time spent in the request handler", times -> times.local);
+        time(families, "remotetimems", "Time waiting for fsync, replication or new records", times -> times.remote);
+        time(families, "responsesendtimems", "Time for which a response waited to be sent", times -> times.send);
+        Family requestBytes = families.counter(PREFIX + "requestbytes", "Bytes of requests received.", "request");
+        Family responseBytes = families.counter(PREFIX + "responsebytes", "Bytes of responses sent.", "request");
+        byApi.forEach((api, times) -> {
+            requestBytes.add(times.requestBytes.sum(), api.name);
+            responseBytes.add(times.responseBytes.sum(), api.name);
+        });
     }
 
-    private static void collect(MetricFamilies families, ApiKeys api, Times times) {
-        String[] label = {"request", api.name};
-        families.summary(PREFIX + "totaltimems", "From arrival to reply.", times.total, NS_PER_MS, label);
-        families.summary(PREFIX + "localtimems", "In the request's handler.", times.local, NS_PER_MS, label);
-        families.summary(
-                PREFIX + "remotetimems",
-                "From the handler to the answer: fsync, waiting.",
-                times.remote,
-                NS_PER_MS,
-                label);
-        families.summary(
-                PREFIX + "responsesendtimems", "From the answer to its turn to be sent.", times.send, NS_PER_MS, label);
-        families.counter(PREFIX + "requestbytes", "Bytes of requests.", times.requestBytes.sum(), label);
-        families.counter(PREFIX + "responsebytes", "Bytes of replies.", times.replyBytes.sum(), label);
+    private void time(MetricFamilies families, String name, String help, Function<Times, Distribution> phase) {
+        var summary = families.summary(PREFIX + name, help + ", in milliseconds.", NS_PER_MS, "request");
+        byApi.forEach((api, times) -> summary.add(phase.apply(times), api.name));
     }
 }

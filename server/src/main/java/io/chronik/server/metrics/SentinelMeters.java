@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import io.chronik.server.sentinel.SentinelMeter;
 import java.util.concurrent.atomic.LongAdder;
 
-/// What the process beside this one has seen of it.
+/// What the sentinel has observed. It is a watchdog process that closes a stalled node's client connections.
 final class SentinelMeters implements SentinelMeter {
     private volatile boolean watched;
     private final LongAdder times = new LongAdder();
@@ -21,14 +21,15 @@ final class SentinelMeters implements SentinelMeter {
     }
 
     void collect(MetricFamilies families) {
-        families.gauge("chronik_sentinel_watching", "1 if a sentinel watches this process.", watched ? 1 : 0);
+        families.gauge("chronik_sentinel_watching", "1 if the sentinel, a watchdog process, is monitoring this node.")
+                .add(watched ? 1 : 0);
         families.counter(
-                "chronik_sentinel_standstills",
-                "Times that this process stood still for longer than the session time-out.",
-                times.sum());
+                        "chronik_sentinel_standstills",
+                        "Times that this process stalled for longer than the session timeout.")
+                .add(times.sum());
         families.counter(
-                "chronik_sentinel_ended_connections",
-                "Connections of clients that the sentinel has ended meanwhile.",
-                connections.sum());
+                        "chronik_sentinel_ended_connections",
+                        "Client connections that the sentinel closed while this process was stalled.")
+                .add(connections.sum());
     }
 }

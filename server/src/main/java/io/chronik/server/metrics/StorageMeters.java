@@ -2,7 +2,7 @@ package io.chronik.server.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// The rounds of the disk syncer.
+/// The duration and size of group commits, each of which makes the appends to several partitions durable.
 final class StorageMeters {
     /// From 50 us to about 50 s.
     private final Distribution fsyncNs = Distribution.exponential(50_000, 2, 21);
@@ -12,10 +12,10 @@ final class StorageMeters {
     private final Distribution partitions = Distribution.exponential(1, 2, 13);
     private final LongAdder failures = new LongAdder();
 
-    void onRound(int clients, long bytes, long durationNs) {
+    void onGroupCommit(int partitionCount, long bytes, long durationNs) {
         fsyncNs.observe(durationNs);
         batchBytes.observe(bytes);
-        partitions.observe(clients);
+        partitions.observe(partitionCount);
     }
 
     void onSyncFailed() {
@@ -27,10 +27,12 @@ final class StorageMeters {
     }
 
     void collect(MetricFamilies families) {
-        families.histogram("chronik_wal_fsync_seconds", "Time to make a group of appends durable.", fsyncNs, 1e9);
-        families.histogram("chronik_group_commit_batch_bytes", "Bytes made durable together.", batchBytes, 1);
-        families.histogram("chronik_group_commit_partitions", "Partitions made durable together.", partitions, 1);
-        families.counter(
-                "chronik_wal_fsync_failures", "Failed rounds; the process stops on the first.", failures.sum());
+        families.histogram("chronik_wal_fsync_seconds", "Duration of a group commit (fsync).", fsyncNs, 1e9);
+        families.histogram(
+                "chronik_group_commit_batch_bytes", "Bytes made durable by one group commit.", batchBytes, 1);
+        families.histogram(
+                "chronik_group_commit_partitions", "Partitions made durable by one group commit.", partitions, 1);
+        families.counter("chronik_wal_fsync_failures", "Failed group commits. The first one stops the process.")
+                .add(failures.sum());
     }
 }

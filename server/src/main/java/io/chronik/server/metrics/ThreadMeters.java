@@ -1,12 +1,13 @@
 package io.chronik.server.metrics;
 
 import io.chronik.server.metrics.IdleShare.Sample;
+import io.chronik.server.metrics.MetricFamilies.Family;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.TimeUnit;
 
-/// How idle the threads are that do what Kafka's network and request handler threads do. Looked at by each scrape.
+/// The idle share of the threads that correspond to Kafka's network and request handler threads. Sampled by scrapes.
 final class ThreadMeters {
     private static final String CONNECTIONS = "chronik-loop-";
     private static final String WORKERS = "chronik-worker-";
@@ -21,18 +22,16 @@ final class ThreadMeters {
     }
 
     void collect(MetricFamilies families) {
+        Family network = families.gauge(
+                "kafka_network_socketserver_networkprocessoravgidle_percent",
+                "Idle share, from 0 to 1, of the network threads in the last minute. They also handle most requests.");
+        Family blocking = families.gauge(
+                "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent",
+                "Share of the last minute, from 0 to 1, in which the threads for blocking disk work used no CPU.");
         if (!threads.isThreadCpuTimeSupported() || !threads.isThreadCpuTimeEnabled()) return;
         ThreadInfo[] all = threads.getThreadInfo(threads.getAllThreadIds());
-        families.gauge(
-                "kafka_network_socketserver_networkprocessoravgidle_percent",
-                "Share of the last minute, from 0 to 1, that the threads of the connections were idle. They handle most"
-                        + " requests too.",
-                idle(connections, CONNECTIONS, all));
-        families.gauge(
-                "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent",
-                "Share of the last minute, from 0 to 1, that the threads for what blocks on the disk used no"
-                        + " processor.",
-                idle(workers, WORKERS, all));
+        network.add(idle(connections, CONNECTIONS, all));
+        blocking.add(idle(workers, WORKERS, all));
     }
 
     private double idle(IdleShare share, String prefix, ThreadInfo[] all) {

@@ -2,17 +2,36 @@ package io.chronik.server.metrics;
 
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
+import io.chronik.server.metrics.MetricFamilies.Family;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
-/// Traffic, in all and by topic. Topics beyond a bound are counted in the sums only, and so are names that clients ask
-/// for and that nothing was ever sent of.
+/// Produce and fetch traffic, in total and by topic. Only the total includes topics beyond [#MAX_TOPICS], and failed
+/// fetches of topics that never had traffic, so clients cannot create series by inventing names.
 final class TopicMeters implements ProduceMeter, FetchMeter {
     private static final int MAX_TOPICS = 2000;
     private static final String PREFIX = "kafka_server_brokertopicmetrics_";
+
+    private enum Counter {
+        BYTES_IN("bytesin", "Bytes of records appended by producers."),
+        BYTES_OUT("bytesout", "Bytes of records sent to consumers."),
+        PRODUCES("totalproducerequests", "Produce requests, counted once for each of their partitions."),
+        FETCHES("totalfetchrequests", "Fetch requests, counted once for each of their partitions."),
+        FAILED_PRODUCES("failedproducerequests", "Partitions of produce requests that failed."),
+        FAILED_FETCHES("failedfetchrequests", "Partitions of fetch requests that failed.");
+
+        final String suffix;
+        final String help;
+
+        Counter(String suffix, String help) {
+            this.suffix = suffix;
+            this.help = help;
+        }
+    }
 
     private static final class Counts {
         final LongAdder bytesIn = new LongAdder();
@@ -21,12 +40,23 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
         final LongAdder fetches = new LongAdder();
         final LongAdder failedProduces = new LongAdder();
         final LongAdder failedFetches = new LongAdder();
-        /// Scrapes in a row that did not find the topic here.
+        /// The number of consecutive scrapes that did not find the topic on this node.
         volatile int absences;
+
+        long sum(Counter counter) {
+            return switch (counter) {
+                case BYTES_IN -> bytesIn.sum();
+                case BYTES_OUT -> bytesOut.sum();
+                case PRODUCES -> produces.sum();
+                case FETCHES -> fetches.sum();
+                case FAILED_PRODUCES -> failedProduces.sum();
+                case FAILED_FETCHES -> failedFetches.sum();
+            };
+        }
     }
 
     private final Counts all = new Counts();
-    /// Of topics without series; shown nowhere.
+    /// Absorbs the counts of topics that have no series. Never reported.
     private final Counts others = new Counts();
     private final Map<String, Counts> byTopic = new ConcurrentHashMap<>();
 
@@ -80,29 +110,24 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
         return all.bytesOut.sum();
     }
 
-    /// These are here: their series begin at 0, so that a rate has the first records too.
+    /// Starts the series of these topics at 0, so that a rate includes their first records.
     void expect(Collection<String> topics) {
         topics.forEach(this::of);
     }
 
-    /// Topics that are not `here` have no series. They are forgotten when the next scrape does not find them either: a
-    /// topic that was made just now may be counted already.
+    /// Topics that are not `here` have no series. Their counts are dropped only if the next scrape does not find them
+    /// either, because a topic that was just created may already have traffic.
     void collect(MetricFamilies families, Predicate<String> here) {
-        collect(families, all);
+        Map<String, Counts> present = new HashMap<>();
         byTopic.forEach((topic, counts) -> {
             counts.absences = here.test(topic) ? 0 : counts.absences + 1;
-            if (counts.absences == 0) collect(families, counts, "topic", topic);
+            if (counts.absences == 0) present.put(topic, counts);
         });
         byTopic.values().removeIf(counts -> counts.absences > 1);
-    }
-
-    private static void collect(MetricFamilies families, Counts counts, String... labels) {
-        families.counter(PREFIX + "bytesin", "Record bytes appended.", counts.bytesIn.sum(), labels);
-        families.counter(PREFIX + "bytesout", "Record bytes sent to consumers.", counts.bytesOut.sum(), labels);
-        families.counter(
-                PREFIX + "totalproducerequests", "Appends to partitions asked for.", counts.produces.sum(), labels);
-        families.counter(PREFIX + "totalfetchrequests", "Reads of partitions asked for.", counts.fetches.sum(), labels);
-        families.counter(PREFIX + "failedproducerequests", "Appends refused.", counts.failedProduces.sum(), labels);
-        families.counter(PREFIX + "failedfetchrequests", "Reads refused.", counts.failedFetches.sum(), labels);
+        for (Counter counter : Counter.values()) {
+            Family family = families.counter(PREFIX + counter.suffix, counter.help, "topic");
+            family.add(all.sum(counter));
+            present.forEach((topic, counts) -> family.add(counts.sum(counter), topic));
+        }
     }
 }

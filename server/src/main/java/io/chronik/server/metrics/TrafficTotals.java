@@ -2,9 +2,9 @@ package io.chronik.server.metrics;
 
 import java.util.Arrays;
 
-/// What a node had done since its start at a monotonic time.
+/// A node's totals since its start, at the monotonic time `timeNs`.
 public record TrafficTotals(long timeNs, long recordsIn, long bytesIn, long bytesOut, Durations fsyncs) {
-    /// In nanoseconds.
+    /// A snapshot of a distribution of durations in nanoseconds.
     public static final class Durations {
         private final Distribution of;
         private final long[] counts;
@@ -14,7 +14,7 @@ public record TrafficTotals(long timeNs, long recordsIn, long bytesIn, long byte
             this.counts = of.counts();
         }
 
-        /// 0 when there were none meanwhile.
+        /// The quantile of the durations that were recorded since `before`; 0 if there were none.
         public double quantileSince(Durations before, double quantile) {
             long[] meanwhile = new long[counts.length];
             Arrays.setAll(meanwhile, bucket -> counts[bucket] - before.counts[bucket]);
