@@ -12,10 +12,13 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 
-/// The memory limits that are nearly reached, as Chronik's nodes describe them in a read-only setting.
+/// The warnings that Chronik's nodes report in read-only settings: memory limits that are nearly reached, and the
+/// health findings of features.
 public final class NodeWarnings {
-    private static final String SETTING = "chronik.memory.warnings";
+    private static final String MEMORY_WARNINGS = "chronik.memory.warnings";
+    private static final String FINDINGS = "chronik.health.findings";
     private static final int TIMEOUT_MS = 2_000;
 
     private NodeWarnings() {}
@@ -29,19 +32,25 @@ public final class NodeWarnings {
         var configs = admin.describeConfigs(nodes, new DescribeConfigsOptions().timeoutMs(TIMEOUT_MS))
                 .values();
         return nodes.stream()
-                .flatMap(node -> warnings(requireNonNull(configs.get(node))))
+                .flatMap(node -> warnings(node.name(), requireNonNull(configs.get(node))))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<String> warnings(KafkaFuture<Config> config) {
+    private static Stream<String> warnings(String nodeId, KafkaFuture<Config> described) {
         try {
-            ConfigEntry entry = AdminResults.await(config).get(SETTING);
-            return entry == null || entry.value() == null
-                    ? Stream.empty()
-                    : entry.value().lines();
-        } catch (Failure unanswered) {
+            Config config = AdminResults.await(described);
+            return Stream.concat(
+                    lines(config.get(MEMORY_WARNINGS)),
+                    lines(config.get(FINDINGS)).map(finding -> "node " + nodeId + ": " + finding));
+        } catch (Failure unavailable) {
             return Stream.empty();
         }
+    }
+
+    private static Stream<String> lines(@Nullable ConfigEntry entry) {
+        return entry == null || entry.value() == null
+                ? Stream.empty()
+                : entry.value().lines();
     }
 }

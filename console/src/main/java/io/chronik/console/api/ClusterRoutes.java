@@ -94,10 +94,10 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
         Map<Integer, List<StatsSample>> samples = mayDescribe ? samples(call, nodes) : Map.of();
         Map<Integer, Double> diskFree = new TreeMap<>();
         samples.forEach((node, steps) -> diskFree.put(node, steps.getLast().diskFreeShare()));
-        List<String> limits =
+        List<String> warnings =
                 allowed.contains(AclOperation.DESCRIBE_CONFIGS) ? NodeWarnings.of(admin, nodes) : List.of();
         return new Overview(
-                HealthSummary.of(Health.of(nodes, partitions, limits), nodes.controller() != null, diskFree),
+                HealthSummary.of(Health.of(nodes, partitions, warnings), nodes.controller() != null, diskFree),
                 nodes.nodes().size(),
                 partitions.topics(),
                 partitions.partitions(),
