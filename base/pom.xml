@@ -7,7 +7,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>chronik-base</artifactId>
-  <description>Lane, Invariant: what every owner stands on. No I/O.</description>
+  <description>Lane, Invariant and other types that all modules share. No I/O.</description>
 
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

@@ -11,11 +11,11 @@
 
   <properties>
     <distribution.directory>${project.build.directory}/chronik-${project.version}/chronik-${project.version}</distribution.directory>
-    <renewed.directory>${project.build.directory}/renewed</renewed.directory>
+    <picocli.directory>${project.build.directory}/picocli</picocli.directory>
   </properties>
 
   <dependencies>
-    <!-- First: each client reads its version from this jar, and opens all that come before it. -->
+    <!-- Keep this first: each Kafka client reads its version from this jar, and opens all jars before it. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId></dependency>
@@ -45,7 +45,7 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- The distribution as a directory, its class archive (ADR 0013) and completion scripts, and then the tar.gz with all. -->
+      <!-- The distribution as a directory, then its AOT caches (ADR 0013) and completion scripts, then the tar.gz of it all. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -57,7 +57,7 @@
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset><directory>${distribution.directory}</directory></fileset>
-                <fileset><directory>${renewed.directory}</directory></fileset>
+                <fileset><directory>${picocli.directory}</directory></fileset>
               </filesets>
             </configuration>
           </execution>
@@ -92,7 +92,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>renewed-classes</id>
+            <id>upgrade-picocli</id>
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
@@ -100,13 +100,9 @@
               <executable>bash</executable>
               <arguments>
                 <argument>-c</argument>
-                <argument>exec "$(../chronik --java-home)/bin/java" -cp "$0" io.chronik.cli.RenewedClasses "$@"</argument>
+                <argument>exec "$(../chronik --java-home)/bin/java" -cp "$0" io.chronik.cli.aot.PicocliJarUpgrader "$@"</argument>
                 <classpath/>
-                <argument>picocli.CommandLine</argument>
-                <argument>org.bouncycastle.asn1.ASN1Object</argument>
-                <argument>org.bouncycastle.asn1.cms.ContentInfo</argument>
-                <argument>org.bouncycastle.pkcs.PKCS10CertificationRequest</argument>
-                <argument>${renewed.directory}</argument>
+                <argument>${picocli.directory}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -142,7 +138,7 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
-              <!-- The first start makes the archive in the background. -->
+              <!-- The first start creates the AOT caches in the background. -->
               <execution><id>class-archive</id><phase>none</phase></execution>
               <execution><id>completion-scripts</id><phase>none</phase></execution>
             </executions>

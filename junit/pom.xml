@@ -16,8 +16,11 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>../licenses</directory><targetPath>META-INF/licenses</targetPath></resource>
+    </resources>
     <plugins>
-      <!-- The node's libraries travel inside the jar, off the class path of the tests (ADR 0058). -->
+      <!-- The node's libraries are nested in the jar, off the class path of the tests (ADR 0058). -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

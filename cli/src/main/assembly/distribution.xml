@@ -1,5 +1,5 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- What a user unpacks: bin/chronik works wherever the directory is put, with any Java from 25 on. -->
+  <!-- What a user unpacks: bin/chronik works from any location, with Java 25 or newer. -->
   <id>distribution</id>
   <includeBaseDirectory>true</includeBaseDirectory>
   <baseDirectory>chronik-${project.version}</baseDirectory>
@@ -8,12 +8,14 @@
       <outputDirectory>lib</outputDirectory>
       <scope>runtime</scope>
       <useProjectArtifact>true</useProjectArtifact>
-      <excludes><exclude>info.picocli:picocli</exclude><exclude>org.bouncycastle:*</exclude></excludes>
+      <excludes><exclude>info.picocli:picocli</exclude></excludes>
     </dependencySet>
   </dependencySets>
   <fileSets>
-    <fileSet><directory>${renewed.directory}</directory><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></fileSet>
-    <!-- The class archive and the completion scripts of the directory: not there yet while that is made. -->
+    <fileSet><directory>${project.basedir}/../licenses</directory><outputDirectory>licenses</outputDirectory><fileMode>0644</fileMode></fileSet>
+    <!-- The only modified library (ADR 0072). -->
+    <fileSet><directory>${picocli.directory}</directory><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></fileSet>
+    <!-- The AOT caches and completion scripts. They exist only for the tar.gz, which is built after the directory. -->
     <fileSet><directory>${distribution.directory}/lib</directory><includes><include>*.aot</include><include>*.version</include></includes><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></fileSet>
     <fileSet><directory>${distribution.directory}/share</directory><outputDirectory>share</outputDirectory><fileMode>0644</fileMode></fileSet>
   </fileSets>

@@ -63,8 +63,9 @@ final class StartupOptimizations {
         System.setProperty("picocli.disable.closures", "true");
     }
 
-    /// Every Kafka client shows its version by JMX, whose server takes a sixth of a command's time to start. In its
-    /// place comes one that takes whatever is registered, and keeps nothing. The launcher opens the package.
+    /// Every Kafka client registers its version with JMX, and starting JMX is slow. This installs a server that
+    /// ignores all calls. It is the only write to a private field of the JDK (ADR 0072), and needs the launcher to
+    /// open the package.
     @SuppressWarnings("LockOnNonEnclosingClassLiteral") // The lock under which the JDK sets that field.
     private static void withoutJmx() {
         try {
@@ -74,7 +75,7 @@ final class StartupOptimizations {
                 if (server.get(null) == null) server.set(null, forgetfulServer());
             }
         } catch (ReflectiveOperationException ofAnotherJdk) {
-            // The real one serves.
+            // The real server is used instead.
         }
     }
 

@@ -119,6 +119,10 @@ class DistributionTest {
         // Then
         loaded.assertThatTheArchiveIsUsed();
         assertThat(list(lib(), "")).containsExactlyInAnyOrderElementsOf(unpacked);
+        assertThat(directory.resolve("first-classes"))
+                .content()
+                .as("libraries of features that this node does not use")
+                .doesNotContain(" org.jose4j.", " com.fasterxml.jackson.databind.");
 
         // When the JVM refuses the archive, it says nothing
         start("other", " -XX:-UseCompactObjectHeaders").assertThatNoArchiveIsUsed();

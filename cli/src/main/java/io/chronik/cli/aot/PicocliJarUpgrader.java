@@ -1,4 +1,4 @@
-package io.chronik.cli;
+package io.chronik.cli.aot;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,32 +18,27 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
-import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 
-/// A program of its own that the build of the distribution runs on libraries that would make every start longer (ADR
-/// 0013). Class files that are older than Java 6 the JVM can neither archive nor check quickly; of a signed jar it
-/// reads a digest for each class as soon as anything is looked for. What the classes do stays as it is.
+/// A build step that converts picocli's class files from the format of Java 5 to that of Java 8, without changing their
+/// behaviour. The JVM cannot create an AOT cache with the old format. This is the only third-party jar that the
+/// distribution modifies (ADR 0072).
 ///
-/// `RenewedClasses CLASS... DIRECTORY` writes the jar that has each class into the directory, by the same name.
-final class RenewedClasses {
-    /// The first format whose methods say what is on the stack where.
+/// `PicocliJarUpgrader DIRECTORY` writes the converted jar into the directory, under its original name.
+final class PicocliJarUpgrader {
+    /// The first format that has stack map frames.
     private static final int FIRST_WITH_FRAMES = ClassFile.JAVA_6_VERSION;
 
-    /// The oldest that has no other way to be checked than by these.
-    private static final int RENEWED = ClassFile.JAVA_8_VERSION;
-
     private static final Attributes.Name NOTICE = new Attributes.Name("Changed-By-Chronik");
-
-    private static final Pattern SIGNATURE = Pattern.compile("META-INF/[^/]*\\.(SF|RSA|DSA|EC)");
 
     private final Map<String, byte[]> entries;
     private final ClassFile classFile;
 
-    private RenewedClasses(Map<String, byte[]> entries) {
+    private PicocliJarUpgrader(Map<String, byte[]> entries) {
         this.entries = entries;
         ClassHierarchyResolver own = ClassHierarchyResolver.ofResourceParsing(this::own);
         classFile = ClassFile.of(
@@ -51,29 +46,25 @@ final class RenewedClasses {
                 ClassFile.StackMapsOption.GENERATE_STACK_MAPS);
     }
 
-    public static void main(String[] args) throws IOException, ReflectiveOperationException {
-        Path directory = Files.createDirectories(Path.of(args[args.length - 1]));
-        for (int i = 0; i < args.length - 1; i++) {
-            Class<?> member = Class.forName(args[i], false, RenewedClasses.class.getClassLoader());
-            URL location = member.getProtectionDomain().getCodeSource().getLocation();
-            Path jar = Path.of(URI.create(location.toString()));
-            renew(jar, directory.resolve(jar.getFileName()));
-        }
+    public static void main(String[] args) throws IOException {
+        URL location = CommandLine.class.getProtectionDomain().getCodeSource().getLocation();
+        Path jar = Path.of(URI.create(location.toString()));
+        Path directory = Files.createDirectories(Path.of(args[0]));
+        new PicocliJarUpgrader(read(jar)).write(directory.resolve(jar.getFileName()));
     }
 
-    static void renew(Path jar, Path renewed) throws IOException {
+    private static Map<String, byte[]> read(Path jar) throws IOException {
         Map<String, byte[]> entries = new LinkedHashMap<>();
         try (var in = new ZipInputStream(Files.newInputStream(jar))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                if (!entry.isDirectory() && !SIGNATURE.matcher(entry.getName()).matches())
-                    entries.put(entry.getName(), in.readAllBytes());
+                if (!entry.isDirectory()) entries.put(entry.getName(), in.readAllBytes());
             }
         }
-        new RenewedClasses(entries).write(renewed);
+        return entries;
     }
 
-    private void write(Path renewed) throws IOException {
-        try (var out = new ZipOutputStream(Files.newOutputStream(renewed))) {
+    private void write(Path jar) throws IOException {
+        try (var out = new ZipOutputStream(Files.newOutputStream(jar))) {
             for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
                 ZipEntry next = new ZipEntry(entry.getKey());
                 next.setTime(0);
@@ -81,35 +72,30 @@ final class RenewedClasses {
                 if (entry.getKey().equals(JarFile.MANIFEST_NAME)) {
                     withNotice(entry.getValue()).write(out);
                 } else {
-                    out.write(entry.getKey().endsWith(".class") ? renewed(entry.getValue()) : entry.getValue());
+                    out.write(entry.getKey().endsWith(".class") ? upgraded(entry.getValue()) : entry.getValue());
                 }
             }
         }
     }
 
-    /// The Apache licence asks for it.
+    /// The Apache License requires a notice in modified files.
     private static Manifest withNotice(byte[] bytes) throws IOException {
         Manifest manifest = new Manifest(new ByteArrayInputStream(bytes));
-        manifest.getMainAttributes()
-                .put(NOTICE, "class files in the format of Java 8 or later, no signature, otherwise as it was");
-        manifest.getEntries()
-                .values()
-                .removeIf(section -> section.keySet().stream()
-                        .allMatch(name -> name.toString().endsWith("-Digest")));
+        manifest.getMainAttributes().put(NOTICE, "class files in the format of Java 8 or later, otherwise unchanged");
         return manifest;
     }
 
-    private byte[] renewed(byte[] bytes) {
+    private byte[] upgraded(byte[] bytes) {
         ClassModel model = classFile.parse(bytes);
         if (model.majorVersion() >= FIRST_WITH_FRAMES) return bytes;
-        // A body that is handed on whole would keep its missing frames.
+        // Copy each method instruction by instruction: a body that is copied whole would get no frames.
         ClassTransform bodies = ClassTransform.transformingMethodBodies((code, element) -> code.with(element));
         ClassTransform version = (builder, element) -> builder.with(withVersion(element));
         return classFile.transformClass(model, bodies.andThen(version));
     }
 
     private static ClassElement withVersion(ClassElement element) {
-        return element instanceof ClassFileVersion ? ClassFileVersion.of(RENEWED, 0) : element;
+        return element instanceof ClassFileVersion ? ClassFileVersion.of(ClassFile.JAVA_8_VERSION, 0) : element;
     }
 
     private @Nullable ByteArrayInputStream own(ClassDesc type) {

@@ -1,4 +1,4 @@
-package io.chronik.cli;
+package io.chronik.cli.aot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,13 +12,12 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import org.bouncycastle.asn1.ASN1Object;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class RenewedClassesTest {
+class PicocliJarUpgraderTest {
     @TempDir
     @SuppressWarnings("NullAway.Init")
     private Path directory;
@@ -27,20 +26,20 @@ class RenewedClassesTest {
     private Path original;
 
     @SuppressWarnings("NullAway.Init")
-    private Path renewed;
+    private Path upgraded;
 
     @BeforeEach
-    void renew() throws IOException, ReflectiveOperationException {
+    void upgrade() throws IOException {
         URL library = CommandLine.class.getProtectionDomain().getCodeSource().getLocation();
         original = Path.of(URI.create(library.toString()));
-        RenewedClasses.main(new String[] {CommandLine.class.getName(), directory.toString()});
-        renewed = directory.resolve(original.getFileName());
+        PicocliJarUpgrader.main(new String[] {directory.toString()});
+        upgraded = directory.resolve(original.getFileName());
     }
 
     @Test
     void everyClassCanBeArchivedAndNothingElseChanges() throws IOException {
         try (JarFile before = new JarFile(original.toFile());
-                JarFile after = new JarFile(renewed.toFile())) {
+                JarFile after = new JarFile(upgraded.toFile())) {
             for (JarEntry entry : Collections.list(before.entries())) {
                 if (entry.isDirectory() || entry.getName().equals(JarFile.MANIFEST_NAME)) continue;
                 byte[] was = before.getInputStream(entry).readAllBytes();
@@ -57,37 +56,12 @@ class RenewedClassesTest {
         }
     }
 
-    @Test
-    void aSignedLibraryLosesItsSignatureAndKeepsWhatItsManifestSays() throws IOException, ReflectiveOperationException {
-        // Given
-        URL library = ASN1Object.class.getProtectionDomain().getCodeSource().getLocation();
-        Path signed = Path.of(URI.create(library.toString()));
-
-        // When
-        RenewedClasses.main(new String[] {ASN1Object.class.getName(), directory.toString()});
-
-        // Then
-        try (JarFile before = new JarFile(signed.toFile());
-                JarFile after =
-                        new JarFile(directory.resolve(signed.getFileName()).toFile())) {
-            assertThat(before.getManifest().getEntries()).isNotEmpty();
-            assertThat(after.getManifest().getEntries()).isEmpty();
-            assertThat(after.getManifest().getMainAttributes())
-                    .containsAllEntriesOf(before.getManifest().getMainAttributes());
-            assertThat(before.stream()
-                            .filter(entry -> !entry.isDirectory() && after.getEntry(entry.getName()) == null)
-                            .map(JarEntry::getName))
-                    .isNotEmpty()
-                    .allMatch(name -> name.matches("META-INF/\\w+\\.(SF|DSA|RSA)"));
-        }
-    }
-
-    /// Loaded by itself, so that the JVM checks each class.
+    /// In a class loader of its own, so that the JVM verifies each class.
     @Test
     void theLibraryWorks() throws IOException, ReflectiveOperationException {
-        URL[] urls = {renewed.toUri().toURL()};
+        URL[] urls = {upgraded.toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
-                JarFile jar = new JarFile(renewed.toFile())) {
+                JarFile jar = new JarFile(upgraded.toFile())) {
             for (JarEntry entry : Collections.list(jar.entries())) {
                 String name = entry.getName();
                 if (!name.startsWith("picocli/CommandLine") || !name.endsWith(".class")) continue;
