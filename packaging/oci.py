@@ -1,4 +1,4 @@
-"""Writes the image as one tar file: an OCI layout, which `docker load` and `podman load` take too.
+"""Writes the image as one tar file: an OCI layout, which `docker load` and `podman load` accept.
 
 oci.py OUT VERSION ARCHITECTURE DIRECTORY...     each directory is a layer
 """
@@ -35,7 +35,7 @@ def path_of(blob: dict) -> str:
 
 
 def owned(entry: tarfile.TarInfo) -> tarfile.TarInfo:
-    """What the node writes is its user's, and open to group 0 for platforms that choose the user themselves."""
+    """Writable paths belong to the node's user, and to group 0 for platforms that assign their own user."""
     writable = entry.name.startswith(WRITABLE)
     entry.uid, entry.gid, entry.uname, entry.gname = USER if writable else 0, 0, "", ""
     entry.mode |= 0o020 if writable else 0

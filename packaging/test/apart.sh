@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Sourced first by the tests of packages. They need root, and go on in namespaces of their own: with no network but
-# loopback, and with nothing left running or mounted afterwards. $debian is a Debian that has no Java.
+# Sourced first by the package tests. They need root, and continue in their own namespaces: the only network is
+# loopback, and nothing stays running or mounted afterwards. $debian is a Debian root file system without Java.
 set -euo pipefail
 # shellcheck disable=SC2034 # For the tests.
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
