@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads and writes PEM (RFC 7468) for the node and the CLI: blocks between `-----BEGIN KIND-----` and
 /// `-----END KIND-----`. Text around the blocks is skipped. Line breaks may be missing or written as `\n`, as happens
-/// in
-/// properties files and environment variables; library parsers reject such text.
+/// in properties files and environment variables; library parsers reject such text.
 ///
 /// The parameter `what` names the source of the text in error messages.
 public final class Pem {
