@@ -1,10 +1,12 @@
 package io.chronik.metadata.config;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -16,24 +18,36 @@ import org.jspecify.annotations.Nullable;
 ///
 ///     name | type | default ("null" for none) | rule | update mode | honoured, ignored or rejected | text
 final class CatalogTable {
+    private static final String FEATURE_TABLES = "META-INF/chronik/";
     private static final String KNOWN_ONLY = "A Kafka config that Chronik stores and describes, but otherwise ignores";
 
     private CatalogTable() {}
 
+    /// The built-in table `resource`.
     static SortedMap<String, CatalogEntry> load(String resource) {
         SortedMap<String, CatalogEntry> entries = new TreeMap<>();
-        try (InputStream in = CatalogTable.class.getResourceAsStream(resource)) {
-            if (in == null) throw new IllegalStateException("missing resource " + resource);
-            var reader = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        read(requireNonNull(CatalogTable.class.getResource(resource), resource), entries);
+        return Collections.unmodifiableSortedMap(entries);
+    }
+
+    /// The built-in table `resource`, and the table of the same name in every feature's jar.
+    static SortedMap<String, CatalogEntry> loadWithFeatures(String resource) {
+        SortedMap<String, CatalogEntry> entries = new TreeMap<>(load(resource));
+        CatalogTable.class.getClassLoader().resources(FEATURE_TABLES + resource).forEach(table -> read(table, entries));
+        return Collections.unmodifiableSortedMap(entries);
+    }
+
+    private static void read(URL table, SortedMap<String, CatalogEntry> entries) {
+        try (var reader = new BufferedReader(new InputStreamReader(table.openStream(), StandardCharsets.UTF_8))) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (line.isEmpty() || line.charAt(0) == '#') continue;
                 CatalogEntry entry = entry(line);
-                entries.put(entry.key().name(), entry);
+                if (entries.put(entry.key().name(), entry) != null)
+                    throw new IllegalStateException(table + " declares " + entry.key().name() + ", which already exists");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Collections.unmodifiableSortedMap(entries);
     }
 
     private static CatalogEntry entry(String line) {

@@ -98,11 +98,11 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
 
     // Each table is read when its holder is first used.
     private static final class OfTopics {
-        static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.load("topic.tsv");
+        static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.loadWithFeatures("topic.tsv");
     }
 
     private static final class OfGroups {
-        static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.load("group.tsv");
+        static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.loadWithFeatures("group.tsv");
     }
 
     private static final class Internal {
@@ -112,6 +112,6 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
     }
 
     private static final class OfNodes {
-        static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.load("broker.tsv");
+        static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.loadWithFeatures("broker.tsv");
     }
 }
