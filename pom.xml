@@ -24,6 +24,8 @@
     <module>coordinators</module>
     <module>admin</module>
     <module>server</module>
+    <module>groups</module>
+    <module>transactions</module>
     <module>security</module>
     <module>console</module>
     <module>junit</module>
@@ -72,6 +74,10 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId><version>${project.version}</version></dependency>

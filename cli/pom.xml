@@ -18,6 +18,8 @@
     <!-- Keep this first: each Kafka client reads its version from this jar, and opens all jars before it. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId></dependency>

@@ -7,27 +7,21 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>chronik-coordinators</artifactId>
-  <description>What every coordinator needs of its node; the group coordinator, which is Kafka's, on our log; the transaction coordinator.</description>
+  <description>Runs a coordinator's state machines on an internal topic: elections, replay and writes, on Kafka's coordinator runtime.</description>
 
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-base</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId></dependency>
-    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId></dependency>
-    <dependency><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- A log in memory for the server's tests, and LaneGroups for the simulator. -->
+      <!-- An in-memory log and virtual lanes, for the tests of the coordinators. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

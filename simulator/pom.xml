@@ -29,6 +29,10 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -3,11 +3,11 @@ package io.chronik.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
-import io.chronik.console.ConsoleFeature;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.server.config.ClusterConfig;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.feature.Feature;
 import io.chronik.transactions.coordinator.TransactionSettings;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
@@ -53,8 +54,9 @@ class HonouredSettingsAreReadTest {
 
     @BeforeAll
     static void readClasses() throws IOException, URISyntaxException {
-        for (Class<?> ofModule :
-                List.of(NodeConfig.class, KafkaConfigCatalog.class, TransactionSettings.class, ConsoleFeature.class)) {
+        List<Class<?>> ofModules = new ArrayList<>(List.of(NodeConfig.class, KafkaConfigCatalog.class));
+        ServiceLoader.load(Feature.class).forEach(feature -> ofModules.add(feature.getClass()));
+        for (Class<?> ofModule : ofModules) {
             Path module = Path.of(
                     ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());
             if (Files.isDirectory(module)) {

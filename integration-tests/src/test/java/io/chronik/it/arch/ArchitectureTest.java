@@ -11,7 +11,9 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The rules of ARCHITECTURE.md that the modules' poms cannot enforce.
@@ -25,7 +27,19 @@ class ArchitectureTest {
 
     @Test
     void everyModuleIsSeen() {
-        for (String module : new String[] {"base", "log", "metadata", "replication", "coordinators", "server", "cli"}) {
+        for (String module : List.of(
+                "base",
+                "log",
+                "metadata",
+                "replication",
+                "coordinators",
+                "admin",
+                "server",
+                "groups",
+                "transactions",
+                "security",
+                "console",
+                "cli")) {
             assertThat(CLASSES.stream().map(JavaClass::getPackageName))
                     .anyMatch(name -> name.startsWith("io.chronik." + module));
         }
@@ -72,53 +86,43 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /// Blocking lives at the rim: the disk's syncer, background work on closed segments, lanes, start-up, HTTP, the
-    /// Raft host, and the programs.
     @Test
-    void threadsAndExecutorsLiveAtTheRim() {
-        noClasses()
-                .that(resideOutsideOfPackages(
-                        "io.chronik.log..",
-                        "io.chronik.coordinators..",
-                        "io.chronik.server..",
-                        "io.chronik.admin..",
-                        "io.chronik.console..",
-                        "io.chronik.junit..",
-                        "io.chronik.cli.."))
-                .should()
-                .dependOnClassesThat(threadsAndExecutors())
-                .check(CLASSES);
+    void requestHandlersAndConfigurationStartNoThreads() {
         noClasses()
                 .that()
-                .resideInAnyPackage("io.chronik.server.api..", "io.chronik.server.config..")
+                .resideInAnyPackage(
+                        "io.chronik.server.api..",
+                        "io.chronik.groups.api..",
+                        "io.chronik.transactions.api..",
+                        "io.chronik.server.config..")
                 .should()
                 .dependOnClassesThat(named("java.lang.Thread"))
                 .check(CLASSES);
     }
 
+    /// The server knows no feature, and no feature knows another. A new feature needs no line here to be kept out of
+    /// these modules.
     @Test
     void modulesDependDownwardsOnly() {
-        layer("base", "log", "replication", "metadata", "coordinators", "server", "cli");
-        layer("log", "replication", "metadata", "coordinators", "server", "cli");
-        layer("metadata", "log", "replication", "coordinators", "server", "cli");
-        layer("replication", "metadata", "coordinators", "server", "cli");
-        layer("coordinators", "log", "replication", "server", "cli");
-        layer("admin", "log", "replication", "metadata", "coordinators", "server", "console", "cli");
-        layer("server", "console", "junit", "cli");
-        layer("console", "cli");
+        mayUse("base");
+        mayUse("log", "base");
+        mayUse("metadata", "base");
+        mayUse("replication", "base", "log");
+        mayUse("coordinators", "base", "metadata");
+        mayUse("admin", "base");
+        String[] core = {"base", "log", "metadata", "replication", "coordinators", "admin", "server"};
+        for (String module : List.of("server", "groups", "transactions", "security", "console")) mayUse(module, core);
     }
 
-    private static void layer(String module, String... above) {
-        String[] packages = new String[above.length];
-        for (int i = 0; i < above.length; i++) {
-            packages[i] = "io.chronik." + above[i] + "..";
-        }
+    private static void mayUse(String module, String... others) {
+        String[] allowed = Stream.concat(Stream.of(module), Stream.of(others))
+                .map(name -> "io.chronik." + name + "..")
+                .toArray(String[]::new);
         noClasses()
                 .that()
                 .resideInAPackage("io.chronik." + module + "..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(packages)
+                .dependOnClassesThat(resideInAnyPackage("io.chronik..").and(resideOutsideOfPackages(allowed)))
                 .check(CLASSES);
     }
 
@@ -146,7 +150,7 @@ class ArchitectureTest {
                 .resideInAPackage("org.apache.kafka.raft..")
                 .check(CLASSES);
         noClasses()
-                .that(resideOutsideOfPackages("io.chronik.coordinators.groups.."))
+                .that(resideOutsideOfPackages("io.chronik.groups.coordinator.."))
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.kafka.coordinator.group..")

@@ -43,7 +43,8 @@ final class CatalogTable {
                 if (line.isEmpty() || line.charAt(0) == '#') continue;
                 CatalogEntry entry = entry(line);
                 if (entries.put(entry.key().name(), entry) != null)
-                    throw new IllegalStateException(table + " declares " + entry.key().name() + ", which already exists");
+                    throw new IllegalStateException(
+                            table + " declares " + entry.key().name() + ", which already exists");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -31,8 +31,6 @@ import io.chronik.server.net.RawClient;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.listener.RequestCorpus.Sample;
 import io.chronik.server.partitions.TopicSettingsSource;
-import io.chronik.transactions.api.InitProducerIdHandler;
-import io.chronik.transactions.api.ProducerIdBlock;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.lang.reflect.Proxy;
@@ -48,7 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -58,7 +55,6 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.InitProducerIdRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.junit.jupiter.api.Test;
@@ -174,7 +170,7 @@ class FailingWorkTest {
         // When
         List<String> unanswered = new ArrayList<>();
         List<Sample> samples = new ArrayList<>(CORPUS);
-        samples.addAll(ofClientsWithoutTransactions());
+        samples.addAll(ofConsumers());
         for (Sample sample : samples) {
             if (apis.serves(sample.api(), sample.version())
                     && answer(sample, apis).isEmpty()) unanswered.add(sample.api() + " v" + sample.version());
@@ -185,19 +181,14 @@ class FailingWorkTest {
         assertThat(escaped).isEmpty();
     }
 
-    /// What is filled in everywhere is a replica's Fetch and a transaction's InitProducerId, which end early.
-    private static List<Sample> ofClientsWithoutTransactions() {
+    /// The corpus fills in every field, which makes its Fetch a replica's; that one ends early.
+    private static List<Sample> ofConsumers() {
         FetchRequestData fetch = new FetchRequestData()
                 .setSessionEpoch(-1)
                 .setTopics(List.of(new FetchRequestData.FetchTopic()
                         .setTopic("name-1")
                         .setPartitions(List.of(new FetchRequestData.FetchPartition()))));
-        InitProducerIdRequestData producer =
-                new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(1);
-        return List.of(
-                sample(new FetchRequest(fetch, (short) 12)),
-                sample(new InitProducerIdRequest.Builder(producer).build((short) 5)),
-                sample(new InitProducerIdRequest.Builder(producer).build((short) 5)));
+        return List.of(sample(new FetchRequest(fetch, (short) 12)));
     }
 
     private static Sample sample(AbstractRequest request) {
@@ -234,9 +225,6 @@ class FailingWorkTest {
         apis.add(ApiKeys.OFFSET_FOR_LEADER_EPOCH, new OffsetForLeaderEpochHandler(lookup));
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
         apis.add(ApiKeys.DELETE_RECORDS, new DeleteRecordsHandler(lookup, new NoSettings(), this::runElsewhere));
-        apis.add(
-                ApiKeys.INIT_PRODUCER_ID,
-                new InitProducerIdHandler(new ProducerIdBlock(1, metadata, new DirectLane()), _ -> fail()));
         apis.add(
                 ApiKeys.FETCH,
                 new FetchHandler(

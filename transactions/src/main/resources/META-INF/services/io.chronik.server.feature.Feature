@@ -1,2 +1,1 @@
-io.chronik.groups.GroupsFeature
 io.chronik.transactions.TransactionsFeature

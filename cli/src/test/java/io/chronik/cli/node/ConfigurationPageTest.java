@@ -1,8 +1,9 @@
-package io.chronik.server.config;
+package io.chronik.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
 import java.io.IOException;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.chronik.coordinators.groups;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.chronik.coordinators.transactions;
-
-import org.jspecify.annotations.NullMarked;
