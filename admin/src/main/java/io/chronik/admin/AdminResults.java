@@ -28,11 +28,11 @@ public final class AdminResults {
 
     /// Returns one item's result from a response for several items.
     public static <K, V> V resultFor(K key, Map<K, V> responses) {
-        V answer = responses.get(key);
-        if (answer == null) {
+        V response = responses.get(key);
+        if (response == null) {
             throw new Failure("the cluster's response has no result for " + key);
         }
-        return answer;
+        return response;
     }
 
     /// Kafka's error name and the message, such as `TOPIC_ALREADY_EXISTS: Topic 'a' already exists.`

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// JSON text of records, maps, collections, numbers, booleans and anything else by `toString`. An empty `Optional`
-/// leaves its field out; a null is written. Jackson's generator without its data binding: that would cost a quarter of
-/// the start-up time of a command.
+/// Writes records, maps, collections, numbers and booleans as JSON, and anything else as the string from
+/// `toString`. A field with an empty `Optional` is omitted, and a null is written. Uses Jackson's generator without
+/// data binding, which would cost a quarter of a command's start time.
 public final class Json {
     private static final JsonFactory FACTORY = JsonFactories.create();
 
@@ -32,7 +32,7 @@ public final class Json {
         return text.toString();
     }
 
-    /// The same in UTF-8, piece by piece; `out` stays open.
+    /// Streams the same JSON as UTF-8, and leaves `out` open.
     public static void send(Object value, OutputStream out) throws IOException {
         try (JsonGenerator json = FACTORY.createGenerator(out)) {
             json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);

@@ -104,9 +104,9 @@ public final class NotFound {
         };
     }
 
-    private static <T> Collection<T> awaitNames(KafkaFuture<? extends Collection<T>> answer) {
+    private static <T> Collection<T> awaitNames(KafkaFuture<? extends Collection<T>> response) {
         try {
-            return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            return response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return List.of();
         } catch (InterruptedException e) {

@@ -9,7 +9,7 @@ class DidYouMeanTest {
     private static final List<String> NAMES = List.of("orders", "payments-eu", "payments-us", "a", "b", "__internal");
 
     @Test
-    void slipsOtherCaseAndOtherSeparatorsAreFound() {
+    void typosCaseAndSeparatorsAreTolerated() {
         assertThat(DidYouMean.nearest(NAMES, "ordres")).containsExactly("orders");
         assertThat(DidYouMean.nearest(NAMES, "Orders")).containsExactly("orders");
         assertThat(DidYouMean.nearest(NAMES, "PAYMENTS_EU")).startsWith("payments-eu");
@@ -17,13 +17,13 @@ class DidYouMeanTest {
     }
 
     @Test
-    void beginningIsEnough() {
+    void aPrefixIsEnough() {
         assertThat(DidYouMean.nearest(NAMES, "pay")).containsExactly("payments-eu", "payments-us");
         assertThat(DidYouMean.nearest(NAMES, "orders-archive")).containsExactly("orders");
     }
 
     @Test
-    void nothingIsOfferedForAnotherWord() {
+    void nothingIsSuggestedForAnUnrelatedWord() {
         assertThat(DidYouMean.nearest(NAMES, "zebra")).isEmpty();
         assertThat(DidYouMean.nearest(NAMES, "c")).isEmpty();
         assertThat(DidYouMean.nearest(NAMES, "")).isEmpty();
@@ -31,7 +31,7 @@ class DidYouMeanTest {
     }
 
     @Test
-    void offerIsTheEndOfASentence() {
+    void theSuggestionEndsASentence() {
         assertThat(DidYouMean.among(NAMES, "order")).isEqualTo("; did you mean orders?");
         assertThat(DidYouMean.among(NAMES, "payments")).isEqualTo("; did you mean payments-eu or payments-us?");
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class NotFoundTest {
     @Test
-    void whatIsMissingIsNamedWithWhatIsNearIt() {
+    void aMissingNameComesWithSuggestions() {
         assertThat(NotFound.missing(NotFound.Kind.topic, "orderz", List.of("orders", "x")))
                 .isEqualTo("topic orderz does not exist; did you mean orders?");
         assertThat(NotFound.missing(NotFound.Kind.group, "billing", List.of()))
@@ -20,7 +20,7 @@ class NotFoundTest {
     }
 
     @Test
-    void onlyAnAnswerIsARefusal() {
+    void aTimeoutIsNotAnErrorResponse() {
         assertThat(NotFound.isErrorResponse(new UnknownTopicOrPartitionException()))
                 .isTrue();
         assertThat(NotFound.isErrorResponse(new TimeoutException())).isFalse();

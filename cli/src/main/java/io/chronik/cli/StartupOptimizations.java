@@ -9,26 +9,27 @@ import java.text.DecimalFormatSymbols;
 import java.util.Locale;
 import javax.management.MBeanServer;
 
-/// Spares a process what libraries do at its start for nothing. First of all in `main`.
+/// Skips or parallelizes library initialization that would slow down the start of the process. Must run first in
+/// `main`.
 final class StartupOptimizations {
     private StartupOptimizations() {}
 
-    /// Opens the jars meanwhile, because the first library that looks for a service needs all.
+    /// Opens the jars in the background, because the first service lookup needs all of them.
     static void ofNode() {
         withoutGroovy();
         meanwhile(() -> {
             var _ = ClassLoader.getSystemResource("in-no-jar");
             var _ = DecimalFormatSymbols.getInstance(Locale.ENGLISH);
-            // It works out tables first, and no metadata is read without it.
+            // BigDecimal computes tables when it initializes, and reading metadata needs it.
             var _ = BigDecimal.valueOf(0);
         });
     }
 
-    /// Sees to it that nobody looks for a service: opening all jars would be a fifth of a command's CPU time.
+    /// Prevents all service lookups, because opening every jar would cost a fifth of a command's CPU time.
     static void ofCommand() {
         withoutGroovy();
         nameSelectorProvider();
-        // The Kafka clients log what the commands say better.
+        // Turn off the Kafka clients' log. The commands report the same errors more clearly.
         System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "WARN");
         meanwhile(() -> {
@@ -38,27 +39,27 @@ final class StartupOptimizations {
         });
     }
 
-    /// Whether the process ends by itself when `main` returns. That spares it `System.exit`, which looks for a service
-    /// to log with.
+    /// Whether the JVM exits on its own when `main` returns. That avoids `System.exit`, which does a service lookup
+    /// to find a logger.
     static boolean endsWithThisThread() {
         return Thread.getAllStackTraces().keySet().stream()
                 .allMatch(thread -> thread.isDaemon() || thread.equals(Thread.currentThread()));
     }
 
-    /// Beside the reading of the command line. Of the JDK only: two threads that initialize the classes of a library
-    /// may wait for each other.
+    /// Runs in parallel with argument parsing. Use it only for JDK classes, because two threads that initialize a
+    /// library's classes can deadlock.
     private static void meanwhile(Runnable neededLater) {
         Thread.ofPlatform().name("quick-start").daemon().start(neededLater);
     }
 
-    /// The one that a JDK for Linux takes when no jar has another.
+    /// Names the JDK's default for Linux, so that it does not search the jars for another provider.
     private static void nameSelectorProvider() {
         String epoll = "sun.nio.ch.EPollSelectorProvider";
         if (Class.forName(SelectorProvider.class.getModule(), epoll) != null)
             System.getProperties().putIfAbsent(SelectorProvider.class.getName(), epoll);
     }
 
-    /// Picocli would open every jar to look for it.
+    /// picocli would otherwise open every jar to look for Groovy.
     private static void withoutGroovy() {
         System.setProperty("picocli.disable.closures", "true");
     }

@@ -84,7 +84,7 @@ final class CliReference {
         paragraph("    " + command.qualifiedName()
                 + (own.stream().anyMatch(ArgSpec::isOption) || !links.isEmpty() ? " [OPTIONS]" : "")
                 + command.positionalParameters().stream()
-                        .map(parameter -> " " + synopsis(parameter))
+                        .map(parameter -> " " + synopsis(command, parameter))
                         .collect(Collectors.joining()));
         if (!own.isEmpty()) argumentTable(own);
         if (!links.isEmpty()) paragraph("Also takes the " + String.join(" and the ", links) + ".");
@@ -138,11 +138,15 @@ final class CliReference {
                 + (option.arity().max() == 0 ? "" : " `" + option.paramLabel() + "`");
     }
 
-    private static String synopsis(PositionalParamSpec parameter) {
+    /// A parameter that precedes a required one cannot be omitted, whatever its arity.
+    private static String synopsis(CommandSpec command, PositionalParamSpec parameter) {
+        boolean optional = command.positionalParameters().stream()
+                .dropWhile(other -> !other.equals(parameter))
+                .allMatch(other -> other.arity().min() == 0);
         String label = parameter.paramLabel()
                 + (parameter.splitRegex().isEmpty() ? "" : "[,...]")
                 + (parameter.arity().max() > 1 ? "..." : "");
-        return parameter.arity().min() == 0 ? "[" + label + "]" : label;
+        return optional ? "[" + label + "]" : label;
     }
 
     /// Undoes picocli's escape, and escapes the characters that Markdown would interpret.

@@ -22,7 +22,7 @@ class CommandLineTest {
         HELD.close();
     }
 
-    /// What a person sees of one command.
+    /// The result of one command.
     private record Run(int exitCode, String out, String err) {}
 
     @Test
@@ -181,7 +181,7 @@ class CommandLineTest {
         assertThat(run("topic", "alter", "a", "-b", REFUSED).exitCode).isEqualTo(2);
     }
 
-    /// A port that is taken, and on which nobody listens.
+    /// An address that refuses connections: its port is bound but not listening.
     private static String refused() {
         try {
             HELD.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

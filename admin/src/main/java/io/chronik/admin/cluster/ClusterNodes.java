@@ -15,23 +15,23 @@ import org.jspecify.annotations.Nullable;
 /// All registered nodes, including fenced ones, sorted by ID. `controller` is null while none is elected.
 public record ClusterNodes(String clusterId, @Nullable Integer controller, List<Node> nodes) {
     public static ClusterNodes of(Admin admin) {
-        DescribeClusterResult answer = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
-        if (isUnsupported(answer)) {
-            answer = admin.describeCluster();
+        DescribeClusterResult response = admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true));
+        if (isUnsupported(response)) {
+            response = admin.describeCluster();
         }
-        Node elected = AdminResults.await(answer.controller());
+        Node elected = AdminResults.await(response.controller());
         return new ClusterNodes(
-                AdminResults.await(answer.clusterId()),
+                AdminResults.await(response.clusterId()),
                 elected == null || elected.isEmpty() ? null : Integer.valueOf(elected.id()),
-                AdminResults.await(answer.nodes()).stream()
+                AdminResults.await(response.nodes()).stream()
                         .sorted(Comparator.comparingInt(Node::id))
                         .toList());
     }
 
     /// Whether the cluster is too old to report fenced nodes.
-    private static boolean isUnsupported(DescribeClusterResult answer) {
+    private static boolean isUnsupported(DescribeClusterResult response) {
         try {
-            var _ = answer.clusterId().get();
+            var _ = response.clusterId().get();
             return false;
         } catch (ExecutionException e) {
             return e.getCause() instanceof UnsupportedVersionException;

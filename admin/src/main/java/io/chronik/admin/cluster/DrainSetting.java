@@ -33,17 +33,17 @@ public final class DrainSetting {
                 nodes.stream().map(DrainSetting::resource).toList();
         Map<ConfigResource, KafkaFuture<Config>> responses =
                 admin.describeConfigs(resources).values();
-        responses.forEach((resource, answer) -> {
-            if (isOn(answer)) {
+        responses.forEach((resource, response) -> {
+            if (isOn(response)) {
                 draining.add(Integer.valueOf(resource.name()));
             }
         });
         return draining;
     }
 
-    private static boolean isOn(KafkaFuture<Config> answer) {
+    private static boolean isOn(KafkaFuture<Config> response) {
         try {
-            ConfigEntry entry = answer.get().get(SETTING);
+            ConfigEntry entry = response.get().get(SETTING);
             return entry != null && "true".equals(entry.value());
         } catch (ExecutionException e) {
             return false;

@@ -18,18 +18,14 @@ public record Health(
         List<String> underMinInSync,
         List<String> underReplicated) {
 
-    public static Health of(ClusterNodes members, PartitionHealth partitions) {
-        return of(members, partitions, List.of());
-    }
-
-    /// `limits`: the [NodeWarnings].
-    public static Health of(ClusterNodes members, PartitionHealth partitions, List<String> limits) {
+    /// `nodeWarnings` are the warnings that the nodes report themselves (see [NodeWarnings]).
+    public static Health of(ClusterNodes members, PartitionHealth partitions, List<String> nodeWarnings) {
         List<String> problems = problems(members, partitions);
         List<String> warnings = warnings(members, partitions);
-        warnings.addAll(limits);
-        String served = warnings.isEmpty() ? "healthy" : "degraded";
+        warnings.addAll(nodeWarnings);
+        String available = warnings.isEmpty() ? "healthy" : "degraded";
         return new Health(
-                problems.isEmpty() ? served : "unhealthy",
+                problems.isEmpty() ? available : "unhealthy",
                 problems.isEmpty(),
                 members.nodes().size(),
                 members.nodes().stream().filter(Node::isFenced).map(Node::id).toList(),

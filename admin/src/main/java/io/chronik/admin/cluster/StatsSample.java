@@ -33,10 +33,10 @@ public record StatsSample(
     public static List<StatsSample> of(NodeClient nodeClient, Node node) {
         var request =
                 new DescribeLogDirsRequest.Builder(ChronikTaggedField.requestIn(new DescribeLogDirsRequestData()));
-        var answer =
+        var response =
                 nodeClient.send(node, request, DescribeLogDirsResponse.class).data();
-        NodeClient.check(answer.errorCode(), null, "node " + node.id());
-        return ChronikTaggedField.read(answer, in -> ChronikTaggedField.readAll(in, StatsSample::from))
+        NodeClient.check(response.errorCode(), null, "node " + node.id());
+        return ChronikTaggedField.read(response, in -> ChronikTaggedField.readAll(in, StatsSample::from))
                 .orElse(List.of());
     }
 

@@ -103,9 +103,9 @@ public record TopicDetails(Summary summary, List<Setting> configs, List<Partitio
     }
 
     /// Null if the lookup fails. Describing a topic must not fail because one partition is changing leaders.
-    private static @Nullable Long offset(KafkaFuture<ListOffsetsResult.ListOffsetsResultInfo> answer) {
+    private static @Nullable Long offset(KafkaFuture<ListOffsetsResult.ListOffsetsResultInfo> response) {
         try {
-            return answer.get().offset();
+            return response.get().offset();
         } catch (ExecutionException e) {
             return null;
         } catch (InterruptedException e) {

@@ -35,9 +35,9 @@ public final class Topics {
     /// The topics among `names` that exist and that the user may describe.
     public static List<TopicDescription> existing(Admin admin, Collection<String> names) {
         List<TopicDescription> found = new ArrayList<>();
-        for (var answer : admin.describeTopics(names).topicNameValues().values()) {
+        for (var response : admin.describeTopics(names).topicNameValues().values()) {
             try {
-                found.add(AdminResults.await(answer));
+                found.add(AdminResults.await(response));
             } catch (Failure e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException
                         || e.getCause() instanceof TopicAuthorizationException)) throw e;

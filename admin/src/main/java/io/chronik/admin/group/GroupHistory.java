@@ -48,9 +48,9 @@ public record GroupHistory(List<Event> timeline, List<Lag> lags) implements Chro
     public static Optional<GroupHistory> of(NodeClient nodeClient, ConsumerGroupDescription group) {
         if (group.coordinator() == null) return Optional.empty();
         var asked = ChronikTaggedField.requestIn(new DescribeGroupsRequestData().setGroups(List.of(group.groupId())));
-        var answer = nodeClient.send(
+        var response = nodeClient.send(
                 group.coordinator(), new DescribeGroupsRequest.Builder(asked), DescribeGroupsResponse.class);
-        return answer.data().groups().stream()
+        return response.data().groups().stream()
                 .findFirst()
                 .flatMap(described -> ChronikTaggedField.read(
                         described,

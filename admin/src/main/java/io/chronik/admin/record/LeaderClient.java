@@ -53,9 +53,9 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (var topic :
                 nodeClient.send(node, request, ListOffsetsResponse.class).topics()) {
-            for (var answer : topic.partitions()) {
-                if (answer.errorCode() == Errors.NONE.code())
-                    offsets.put(new TopicPartition(topic.name(), answer.partitionIndex()), answer.offset());
+            for (var response : topic.partitions()) {
+                if (response.errorCode() == Errors.NONE.code())
+                    offsets.put(new TopicPartition(topic.name(), response.partitionIndex()), response.offset());
             }
         }
         return offsets;
@@ -84,19 +84,19 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
                 nodeClient.send(node, request, FetchResponse.class).data();
         NodeClient.check(whole.errorCode(), null, partition);
         if (whole.responses().isEmpty()) NodeClient.check(Errors.THROTTLING_QUOTA_EXCEEDED.code(), null, partition);
-        var answer = whole.responses().getFirst().partitions().getFirst();
-        if (answer.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+        var response = whole.responses().getFirst().partitions().getFirst();
+        if (response.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
             long start = AdminResults.resultFor(
                     partition, offsets(List.of(partition), ListOffsetsRequest.EARLIEST_TIMESTAMP));
             return offset < start
                     ? fetch(partition, start, maxBytes)
                     : new PartitionSource.Chunk(MemoryRecords.EMPTY, List.of(), start);
         }
-        NodeClient.check(answer.errorCode(), null, partition);
+        NodeClient.check(response.errorCode(), null, partition);
         return new PartitionSource.Chunk(
-                (MemoryRecords) FetchResponse.recordsOrFail(answer),
-                requireNonNullElse(answer.abortedTransactions(), List.of()),
-                answer.logStartOffset());
+                (MemoryRecords) FetchResponse.recordsOrFail(response),
+                requireNonNullElse(response.abortedTransactions(), List.of()),
+                response.logStartOffset());
     }
 
     /// Produces one record with acks=all, without retries, and returns its offset.
@@ -114,8 +114,8 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
                 .send(node, ProduceRequest.builder(asked), ProduceResponse.class)
                 .data()
                 .responses();
-        var answer = topics.iterator().next().partitionResponses().getFirst();
-        NodeClient.check(answer.errorCode(), answer.errorMessage(), partition.topicPartition());
-        return answer.baseOffset();
+        var response = topics.iterator().next().partitionResponses().getFirst();
+        NodeClient.check(response.errorCode(), response.errorMessage(), partition.topicPartition());
+        return response.baseOffset();
     }
 }

@@ -18,7 +18,7 @@ class MovePlanTest {
     private static final Node FIVE = new Node(5, "e", 1, "r1");
 
     @Test
-    void replicaGoesToWhereItsPlaceWas() {
+    void theNewReplicaTakesTheOldOnesPosition() {
         MovePlan plan = MovePlan.away(2, List.of(topic("a", partition(0, ONE, TWO, THREE))), List.of(FOUR));
         assertThat(plan.moves()).containsEntry(new TopicPartition("a", 0), List.of(1, 4, 3));
         assertThat(plan.shrinks()).isEmpty();
@@ -46,13 +46,13 @@ class MovePlanTest {
     }
 
     @Test
-    void othersPartitionsStay() {
+    void partitionsOfOtherNodesDoNotMove() {
         MovePlan plan = MovePlan.away(2, List.of(topic("a", partition(0, ONE, THREE))), List.of(FOUR));
         assertThat(plan.size()).isZero();
     }
 
     @Test
-    void whatEveryOtherNodeHasOnlyShrinks() {
+    void aPartitionOnEveryNodeOnlyShrinks() {
         // Given
         List<TopicDescription> topics = List.of(topic("a", partition(0, ONE, TWO, THREE)));
 

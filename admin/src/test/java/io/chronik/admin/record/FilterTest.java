@@ -284,7 +284,7 @@ class FilterTest {
     }
 
     @Test
-    void whatIsNoJsonHasNoFields() {
+    void invalidJsonHasNoFields() {
         assertThat(List.of("a", "{\"a\":[2,", "[".repeat(100_000) + "a", "{\"a\":1e99999999999}"))
                 .noneMatch(value -> finds("value.a=1", value));
     }

@@ -64,7 +64,7 @@ class SearchTest {
         }
     }
 
-    /// With gaps, as compaction leaves them. Gives the times of those that match.
+    /// Leaves gaps, as compaction does. Returns the timestamps of the matching records.
     private static List<Long> fill(List<MemoryLog> logs, Random random) {
         List<Long> matches = new ArrayList<>();
         int rarity = 1 << random.nextInt(7);
@@ -83,7 +83,7 @@ class SearchTest {
     }
 
     @Test
-    void aPageOfTheNewestReadsLittleAndABudgetEndsASearchInVain() {
+    void theNewestPageReadsLittleAndTheBudgetEndsAFruitlessSearch() {
         MemoryLog log = new MemoryLog(0);
         for (int i = 0; i < 40_000; i++) log.add(Compression.NONE, record(i, "x".repeat(1_000)));
 
@@ -205,7 +205,7 @@ class SearchTest {
     }
 
     @Test
-    void aBatchThatUnpacksToTooMuchIsCountedAndPassedOver() {
+    void aBatchThatDecompressesToTooMuchIsCountedAndSkipped() {
         MemoryLog log = new MemoryLog(0)
                 .add(Compression.gzip().build(), new SimpleRecord(new byte[ChunkReader.MAX_UNPACKED_BYTES]))
                 .add(Compression.NONE, record(1, "small"));

@@ -72,7 +72,7 @@ class ListedTransactionTest {
     }
 
     @Test
-    void placeIsWrittenAsItIsShown() {
+    void aTransactionStartIsParsedAsItIsPrinted() {
         assertThat(TransactionStart.parse("orders:3@1042"))
                 .isEqualTo(new TransactionStart("orders", 3, 1042))
                 .hasToString("orders:3@1042");

@@ -52,9 +52,9 @@ public final class ItemResults {
     }
 
     /// Waits for the result for `name`, records it, and returns whether it succeeded.
-    public boolean await(String name, Future<?> answer, String statusWhenOk) {
+    public boolean await(String name, Future<?> response, String statusWhenOk) {
         try {
-            answer.get();
+            response.get();
             ok(name, statusWhenOk);
             return true;
         } catch (ExecutionException e) {
@@ -67,8 +67,8 @@ public final class ItemResults {
     }
 
     /// Like [#await], but records only a failure.
-    public boolean succeeds(String name, Future<?> answer) {
-        boolean success = await(name, answer, "");
+    public boolean succeeds(String name, Future<?> response) {
+        boolean success = await(name, response, "");
         if (success) {
             items.removeLast();
         }
@@ -86,9 +86,9 @@ public final class ItemResults {
     /// Waits for all results, in the order of `names`.
     public void awaitAll(Collection<String> names, Map<String, ? extends Future<?>> responses, String statusWhenOk) {
         for (String name : names) {
-            Future<?> answer = responses.get(name);
-            if (answer != null) {
-                await(name, answer, statusWhenOk);
+            Future<?> response = responses.get(name);
+            if (response != null) {
+                await(name, response, statusWhenOk);
             }
         }
     }

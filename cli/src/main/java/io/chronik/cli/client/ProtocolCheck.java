@@ -24,11 +24,12 @@ import org.apache.kafka.common.requests.SaslHandshakeResponse;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out whether a listener uses another `security.protocol` than the client. Such a listener just closes the
-/// connection, and Kafka's clients then retry until their timeout.
+/// Detects a listener that uses a different `security.protocol` than the client. Such a listener just closes the
+/// connection, and Kafka clients then retry until their timeout.
 ///
-/// The check begins as the client itself would, so a correct configuration costs one request and leaves no warning in
-/// the node's log. It reports only what a second connection has confirmed, and leaves everything else to the client.
+/// The check starts as the client itself would, so a correct configuration costs one request and leaves no warning
+/// in the node's log. It reports only what a second connection has confirmed, and leaves everything else to the
+/// client.
 final class ProtocolCheck {
     private static final int TIMEOUT_MS = 1_500;
     /// Versions that every broker since Kafka 1.0 supports.

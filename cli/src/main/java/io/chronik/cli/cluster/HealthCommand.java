@@ -30,7 +30,7 @@ public final class HealthCommand extends ClientCommand {
     @Option(
             names = "--strict",
             description = "Also exit with 1 if the cluster is degraded: a node is fenced, a partition is"
-                    + " under-replicated, or a memory limit is nearly reached.")
+                    + " under-replicated, or a node reports a warning, such as a nearly reached memory limit.")
     private boolean strict;
 
     @Override

@@ -24,22 +24,21 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/// A node as the process's only purpose: started, announced, stopped by a signal, or ended at once by a fatal
-/// failure.
+/// Runs a node as a process: starts it, prints the ready line, stops it on a signal, and halts on a fatal failure.
 ///
-/// Exit codes: 0 after a clean stop, 1 when it could not start or had to end.
+/// Exits with 0 after a clean shutdown, and with 1 if the node could not start or failed.
 public final class NodeProcess {
     private final NodeConfig config;
     private final PrintWriter out;
     private final Consumer<ServingContext> seeding;
     private final boolean hasDemo;
-    /// For the shutdown hook, which also runs when a start has failed.
+    /// Read by the shutdown hook, which also runs after a failed start.
     private volatile boolean starting = true;
 
     private volatile @Nullable Node node;
     private volatile @Nullable Demo demo;
 
-    /// `seeding` is done before the node is said to be ready.
+    /// `seeding` runs before the ready line is printed.
     NodeProcess(NodeConfig config, PrintWriter out, Consumer<ServingContext> seeding, boolean hasDemo) {
         this.seeding = seeding;
         this.hasDemo = hasDemo;
@@ -47,7 +46,7 @@ public final class NodeProcess {
         this.out = out;
     }
 
-    /// All of a start and of a stop, in a process that goes on: for the archive of classes.
+    /// Starts and stops a node without ending the process, for the AOT training run.
     public static void rehearse(NodeConfig config) {
         NodeProcess process = new NodeProcess(config, new PrintWriter(Writer.nullWriter()), _ -> {}, false);
         process.banner();
@@ -56,7 +55,7 @@ public final class NodeProcess {
         }
     }
 
-    /// Returns only when the node could not start; otherwise the process ends in here.
+    /// Returns only if the node could not start. Otherwise the process ends inside this method.
     int run() {
         long startedNs = System.nanoTime();
         banner();
@@ -66,7 +65,7 @@ public final class NodeProcess {
             open(started, startedNs);
             ReadyHook.run(System.getenv());
         } catch (RuntimeException failure) {
-            node = null; // Or the shutdown hook would make a success of it.
+            node = null; // Otherwise the shutdown hook would exit with 0.
             started.close();
             throw failure;
         }
@@ -99,7 +98,7 @@ public final class NodeProcess {
                 + (address.isWildcard() ? new HostPort("localhost", address.port()) : address);
     }
 
-    /// The node goes on without it.
+    /// The node keeps running if the demo fails.
     private void runDemo() {
         Demo prepared = demo;
         try {
@@ -128,7 +127,7 @@ public final class NodeProcess {
         }
     }
 
-    /// The one line with the word that scripts wait for.
+    /// Prints the ready line. Scripts wait for its text, so it must not change.
     private void announce(Node node, long startedNs) {
         long tookMs = (System.nanoTime() - startedNs) / 1_000_000;
         String clients = config.listeners().clients().stream()
@@ -145,7 +144,7 @@ public final class NodeProcess {
         return new HostPort(bind.host().isEmpty() ? "0.0.0.0" : bind.host(), port).toString();
     }
 
-    /// Until SIGTERM or SIGINT start the shutdown hook, which ends the process.
+    /// Blocks until SIGTERM or SIGINT triggers the shutdown hook, which ends the process.
     private static void awaitSignal() {
         CountDownLatch never = new CountDownLatch(1);
         try {
@@ -155,8 +154,8 @@ public final class NodeProcess {
         }
     }
 
-    /// In the shutdown hook. Halts, because the JVM would otherwise report the signal as a failure (143). A node
-    /// that still starts, or waits for its cluster, has accepted nothing: it ends as it is.
+    /// Runs in the shutdown hook. Halts, because the JVM would otherwise report the signal with exit code 143. A
+    /// node that is still starting or waiting for its cluster has accepted no data, so it needs no clean shutdown.
     private void stop() {
         Optional.ofNullable(demo).ifPresent(Demo::stop);
         Node running = node;
@@ -167,7 +166,8 @@ public final class NodeProcess {
         Runtime.getRuntime().halt(0);
     }
 
-    /// The node has logged why. Without a clean stop: that would vouch for what is in doubt.
+    /// Halts after a fatal failure, which the node has logged. A clean shutdown would mark data as intact that may
+    /// not be.
     private static void end() {
         Runtime.getRuntime().halt(1);
     }

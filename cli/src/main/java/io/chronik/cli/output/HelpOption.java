@@ -13,6 +13,7 @@ public final class HelpOption {
             names = {SHORT, LONG},
             usageHelp = true,
             description = DESCRIPTION)
+    @SuppressWarnings("unused") // set and read by picocli
     private boolean requested;
 
     /// The same option, for a command without annotations.
@@ -21,9 +22,5 @@ public final class HelpOption {
                 .usageHelp(true)
                 .description(DESCRIPTION)
                 .build();
-    }
-
-    public boolean isRequested() {
-        return requested;
     }
 }

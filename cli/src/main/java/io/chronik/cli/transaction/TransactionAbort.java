@@ -68,14 +68,15 @@ final class TransactionAbort extends ClientCommand {
         ItemResults results = new ItemResults(admin, NotFound.Kind.transaction);
         var described = admin.describeTransactions(ids);
         for (String id : ids.stream().distinct().toList()) {
-            KafkaFuture<TransactionDescription> answer = described.description(id);
+            KafkaFuture<TransactionDescription> response = described.description(id);
             // Describe the ID first, because fencing an unknown one would create it.
-            if (results.succeeds(id, answer)) {
+            if (results.succeeds(id, response)) {
                 results.await(
                         id,
                         aborter.byId(
                                 id,
-                                TransactionStatus.of(AdminResults.await(answer).state())),
+                                TransactionStatus.of(
+                                        AdminResults.await(response).state())),
                         done());
             }
         }

@@ -8,7 +8,7 @@ _chronik_after() {
   esac
 }
 
-# Sets `word` to the usual spelling of $1 and `what` to what it is; fails when it is no known word.
+# Sets `word` to the main name of $1 and `what` to its kind. Fails for an unknown word.
 _chronik_find() {
   local wanted=$1 rest
   while IFS='|' read -r word what rest; do
@@ -20,7 +20,7 @@ _chronik_find() {
   return 1
 }
 
-# Sets _chronik_names to the names of $1 (topics, groups, nodes). The rest says how to connect.
+# Sets _chronik_names to the names of $1 (topics, groups, nodes). The other arguments are connection options.
 _chronik_ask() {
   local key="$*"
   if [ "$key" != "${_chronik_asked:-}" ] || ((SECONDS > _chronik_asked_at + 5)); then
@@ -29,7 +29,7 @@ _chronik_ask() {
   fi
 }
 
-# Offers $1 if the current word can become it.
+# Offers $1 if it starts with the current word.
 _chronik_offer() {
   case $1 in
     "$current"*)
@@ -60,7 +60,7 @@ _chronik() {
   local line=${COMP_LINE:0:COMP_POINT} current= command= value= given=0 each word what rest kind
   local -a words connection
   COMPREPLY=()
-  # Not COMP_WORDS: that is split at colons and equals signs, too.
+  # COMP_WORDS is not used, because it is also split at colons and equals signs.
   read -ra words <<<"$line"
   case $line in
     *[[:space:]]) ;;
@@ -93,7 +93,7 @@ _chronik() {
   if [ -n "$value" ]; then
     _chronik_values "${value#=}"
   else
-    # First what is usual; other spellings only when nothing else is meant.
+    # Offer the main names first, and aliases only if nothing else matches.
     for kind in usual other; do
       while IFS='|' read -r word what rest; do
         case $word$what in
@@ -112,7 +112,7 @@ _chronik() {
     fi
   fi
 
-  # Readline replaces only what is behind the last colon.
+  # Readline replaces only the text after the last colon.
   if [[ $current == *:* && $COMP_WORDBREAKS == *:* ]]; then
     each=${current%"${current##*:}"}
     for given in "${!COMPREPLY[@]}"; do COMPREPLY[given]=${COMPREPLY[given]#"$each"}; done

@@ -9,7 +9,7 @@ function __chronik_after
     end
 end
 
-# Prints the usual spelling of a word and what it is; fails when it is no known word.
+# Prints a word's main name and its kind. Fails for an unknown word.
 function __chronik_find
     for line in (string split \n -- $__chronik_words)
         set -l parts (string split -m 2 '|' -- $line)
@@ -25,7 +25,7 @@ function __chronik_find
     return 1
 end
 
-# Prints the values $argv[1], each behind the text $argv[2]; the rest is the program and how to connect.
+# Prints the values $argv[1], each prefixed with $argv[2]. The other arguments are the program and connection options.
 function __chronik_values
     for value in (string split -n ' ' -- $argv[1])
         switch $value
@@ -86,7 +86,7 @@ function __chronik
         if string match -q '<*' -- $parts[1]
             continue
         end
-        # Other spellings are offered to who has begun one.
+        # Offer an alias only if the user has started typing it.
         if string match -q '~*' -- $parts[2]; and not string match -q -- '--?*' $current
             continue
         end

@@ -9,7 +9,7 @@ _chronik_after() {
   esac
 }
 
-# Sets `word` to the usual spelling of $1 and `what` to what it is; fails when it is no known word.
+# Sets `word` to the main name of $1 and `what` to its kind. Fails for an unknown word.
 _chronik_find() {
   local wanted=$1 rest
   while IFS='|' read -r word what rest; do
@@ -67,7 +67,7 @@ _chronik() {
   while IFS='|' read -r word what rest; do
     case $word$what in
       '<'*) ;;
-      # Other spellings are offered to who has begun one.
+      # Offer an alias only if the user has started typing it.
       *'~'*) [[ $PREFIX == --?* && $word == $PREFIX* ]] && switches+=("$word") ;;
       -*) switches+=("$word:$rest") ;;
       *) verbs+=("$word:$rest") ;;
@@ -82,7 +82,7 @@ _chronik() {
   fi
 }
 
-# As a file in $fpath this is the body of the function; sourced, it has to be told to zsh.
+# In $fpath, this file is the completion function's body. When sourced, it must register the function.
 if [[ ${funcstack[1]} == _chronik ]]; then
   _chronik "$@"
 else

@@ -1,4 +1,4 @@
-  # From this machine localhost:%4$s, from other services chronik-%1$s:19092. Console: http://localhost:%5$s
+  # Connect to localhost:%4$s from this machine, or to chronik-%1$s:19092 from other services. Console: http://localhost:%5$s
   chronik-%1$s:
     image: %2$s
     ports: ["127.0.0.1:%4$s:9092", "127.0.0.1:%5$s:8080"]

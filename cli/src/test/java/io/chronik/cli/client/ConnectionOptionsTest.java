@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
 
-/// Which cluster a command goes to. A wrong answer here deletes somebody else's topic.
+/// Which cluster a command connects to. A mistake here could delete a topic in the wrong cluster.
 class ConnectionOptionsTest {
     private static final Map<String, String> ENVIRONMENT = Map.of("CHRONIK_BOOTSTRAP", "variable:1");
 
@@ -38,7 +38,7 @@ class ConnectionOptionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\ufeff", "\ufeff\n\u200b\ufeff"})
-    void theFirstLineOfTheFileCountsWhateverIsBeforeIt(String start) throws IOException {
+    void theFirstLineOfTheFileIsReadWhateverPrecedesIt(String start) throws IOException {
         String text = start + "bootstrap.servers=file:1\r\nclient.id=x\r\n";
         assertThat(bootstrap("--command-config", file(text.getBytes(UTF_8)))).isEqualTo("file:1");
         assertThat(bootstrap("--command-config", file(text.getBytes(UTF_16LE)))).isEqualTo("file:1");
@@ -80,10 +80,10 @@ class ConnectionOptionsTest {
         return connection.bootstrap(connection.given(environment), environment).text();
     }
 
-    /// Kafka's clients pass over names that they do not know, and the default would be used instead.
+    /// Kafka clients ignore unknown names, so the default address would be used instead.
     @ParameterizedTest
     @ValueSource(strings = {"bootstrap.server", "bootstrap_servers", "Bootstrap.Servers", "boostrap.servers"})
-    void aSlipInTheNameOfTheClusterIsAFailure(String name) throws IOException {
+    void aMisspelledBootstrapPropertyIsAFailure(String name) throws IOException {
         String file = file(("client.id=x\n" + name + "=a:1\n").getBytes(UTF_8));
         assertThatThrownBy(() -> bootstrap("--command-config", file))
                 .isInstanceOf(Failure.class)
@@ -92,7 +92,7 @@ class ConnectionOptionsTest {
     }
 
     @Test
-    void aValueThatCannotBeIsNamedWithItsLine() throws IOException {
+    void anInvalidValueIsReportedWithItsLine() throws IOException {
         String file = file("client.id=x\nrequest.timeout.ms=5s\nsecurity.protocol=TLS\n".getBytes(UTF_8));
         assertThatThrownBy(() -> bootstrap("--command-config", file))
                 .isInstanceOf(Failure.class)
@@ -117,7 +117,7 @@ class ConnectionOptionsTest {
         a:99999       | -b a:99999: port 99999 is not between 1 and 65535
         ','           | -b is empty; use HOST:PORT, for example localhost:9092
         """)
-    void anAddressThatMakesNoSenseIsExplained(String text, String message) {
+    void anInvalidAddressIsExplained(String text, String message) {
         assertThatThrownBy(() -> connection("-b", text).clientProperties())
                 .isInstanceOf(ParameterException.class)
                 .hasMessage(message);

@@ -27,7 +27,7 @@ class SecurityPropertiesCheckTest {
     private Path directory;
 
     @Test
-    void aLoginIsTakenInAnyOrdinaryEncoding() throws IOException {
+    void aJaasConfigIsReadInAnyCommonEncoding() throws IOException {
         String text = "security.protocol=SASL_PLAINTEXT\r\nsasl.mechanism=SCRAM-SHA-512\r\n" + LOGIN;
         for (Charset encoding : List.of(UTF_8, UTF_16LE, UTF_16BE))
             for (String mark : List.of("", "\ufeff"))
@@ -53,7 +53,7 @@ class SecurityPropertiesCheckTest {
         sasl.username=ann                                           | line 1: sasl.username is not a Kafka client property; use sasl.jaas.config
         ssl.ca.location=/a                                          | line 1: ssl.ca.location is not a Kafka client property; use ssl.truststore.location
         """)
-    void whatIsWrongIsSaidWithItsLine(String lines, String problem) throws IOException {
+    void aMistakeIsReportedWithItsLine(String lines, String problem) throws IOException {
         Path pem = Files.writeString(directory.resolve("a.pem"), "# mine\n-----BEGIN CERTIFICATE-----\n");
         Path other = Files.write(directory.resolve("a.jks"), new byte[] {-2, -19, -2, -19});
         String text = lines.replace(";", "\n")
@@ -68,7 +68,7 @@ class SecurityPropertiesCheckTest {
     }
 
     @Test
-    void whatIsRightPasses() throws IOException {
+    void validPropertiesPass() throws IOException {
         Path pem = Files.writeString(directory.resolve("a.pem"), "-----BEGIN CERTIFICATE-----\n");
         String text = "security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-512\nssl.truststore.type=PEM\n"
                 + "ssl.truststore.location=" + pem + "\n" + LOGIN;

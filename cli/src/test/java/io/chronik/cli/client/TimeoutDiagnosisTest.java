@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class TimeoutDiagnosisTest {
     @Test
-    void whoAcceptsAndNeverAnswersIsNamed() throws IOException {
+    void aListenerThatNeverRespondsIsNamed() throws IOException {
         // Given: connections wait in the queue of a socket that nobody accepts from
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();

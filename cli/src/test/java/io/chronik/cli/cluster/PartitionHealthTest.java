@@ -18,7 +18,7 @@ class PartitionHealthTest {
     private static final Node THREE = new Node(3, "c", 1);
 
     @Test
-    void eachPartitionIsCountedUnderItsTrouble() {
+    void eachPartitionIsCountedUnderItsProblems() {
         // Given
         TopicPartitionInfo well = new TopicPartitionInfo(0, ONE, List.of(ONE, TWO, THREE), List.of(ONE, TWO, THREE));
         TopicPartitionInfo lagging = new TopicPartitionInfo(1, ONE, List.of(ONE, TWO, THREE), List.of(ONE, TWO));
@@ -37,7 +37,7 @@ class PartitionHealthTest {
     }
 
     @Test
-    void whatRefusesIsAProblemAndWhatLagsIsNot() {
+    void underMinIsrIsAProblemButUnderReplicatedIsNot() {
         // Given
         ClusterNodes members = new ClusterNodes("c", 1, List.of(ONE, TWO, THREE));
         PartitionHealth lagging = new PartitionHealth(1, 1, List.of(), List.of("t-1"), List.of());
@@ -51,7 +51,7 @@ class PartitionHealthTest {
     }
 
     @Test
-    void aFencedNodeOrALaggingReplicaIsAWarningThatOnlyTheStrictFailFor() {
+    void aFencedNodeOrALaggingReplicaFailsOnlyWithStrict() {
         // Given
         Node fenced = new Node(3, "c", 1, null, true);
         PartitionHealth fine = new PartitionHealth(1, 2, List.of(), List.of(), List.of());
@@ -59,10 +59,10 @@ class PartitionHealthTest {
         PartitionHealth tooFew = new PartitionHealth(1, 2, List.of(), List.of("t-1"), List.of("t-1"));
 
         // When
-        var well = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO)), fine);
-        var dead = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO, fenced)), fine);
-        var behind = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO)), lagging);
-        var refusing = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO, fenced)), tooFew);
+        var well = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO)), fine, List.of());
+        var dead = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO, fenced)), fine, List.of());
+        var behind = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO)), lagging, List.of());
+        var underMinIsr = Health.of(new ClusterNodes("c", 1, List.of(ONE, TWO, fenced)), tooFew, List.of());
 
         // Then
         assertThat(well.status()).isEqualTo("healthy");
@@ -71,10 +71,10 @@ class PartitionHealthTest {
         assertThat(dead.healthy()).isTrue();
         assertThat(dead.warnings()).singleElement().asString().contains("node 3", "fenced");
         assertThat(behind.warnings()).containsExactly("1 partition is under-replicated");
-        assertThat(refusing.status()).isEqualTo("unhealthy");
+        assertThat(underMinIsr.status()).isEqualTo("unhealthy");
         assertThat(List.of(HealthCommand.exitCode(well, true), HealthCommand.exitCode(dead, true)))
                 .containsExactly(0, 1);
-        assertThat(List.of(HealthCommand.exitCode(dead, false), HealthCommand.exitCode(refusing, false)))
+        assertThat(List.of(HealthCommand.exitCode(dead, false), HealthCommand.exitCode(underMinIsr, false)))
                 .containsExactly(0, 1);
     }
 
@@ -85,7 +85,7 @@ class PartitionHealthTest {
     }
 
     @Test
-    void longListsAreCutForPeople() {
+    void longListsAreShortenedInTextOutput() {
         List<String> many = IntStream.range(0, 100).mapToObj(i -> "t-" + i).toList();
         assertThat(ClusterStatus.counted(many)).startsWith("100  t-0, ").endsWith("and 80 more");
         assertThat(ClusterStatus.counted(List.of())).isEqualTo("0");

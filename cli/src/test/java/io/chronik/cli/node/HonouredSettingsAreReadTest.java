@@ -35,8 +35,8 @@ import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// A setting that the tables call honoured is not reported at the start, so something must read it. This looks for
-/// the reader in the compiled classes of a node.
+/// A node does not warn at startup about a setting that the catalog marks as honoured, so some code must read it.
+/// This test looks for that code in the node's compiled classes.
 class HonouredSettingsAreReadTest {
     /// These classes name settings only to check them or to relate them to each other.
     private static final Set<String> NOT_READERS = Set.of(
@@ -91,7 +91,7 @@ class HonouredSettingsAreReadTest {
                 .isEmpty();
     }
 
-    /// Reading a setting into a record that nobody asks would satisfy the test above.
+    /// A setting that is read into a record component that nothing uses would pass the test above.
     @Test
     void everyValueOfTheTypedSettingsIsUsed() {
         List<String> accessors = new ArrayList<>();

@@ -137,7 +137,7 @@ class StartCommandTest {
     }
 
     @Test
-    void formingAndJoiningExcludeEachOther() {
+    void bootstrappingAndJoiningExcludeEachOther() {
         assertThatThrownBy(() -> load("--cluster", "1@127.0.0.1:9093", "--join", "127.0.0.1:9093"))
                 .hasMessageContaining("use either --cluster");
     }

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 class TerminalEscapesTest {
     @Test
-    void whatATerminalWouldObeyIsShown() {
+    void controlCharactersAreEscaped() {
         assertThat(TerminalEscapes.text("\u001b]0;x\u0007\b\r\u007f")).isEqualTo("\\x1b]0;x\\x07\\x08\\x0d\\u007f");
         assertThat(TerminalEscapes.text("a\u009b31mb\u0085")).isEqualTo("a\\u009b31mb\\u0085");
     }
 
     @Test
-    void whatTurnsOrHidesTextIsShown() {
+    void bidirectionalAndInvisibleCharactersAreEscaped() {
         assertThat(TerminalEscapes.text("\u202eabc\u2066\u200f\u061c\u200b\ufeff\u2028"))
                 .isEqualTo("\\u202eabc\\u2066\\u200f\\u061c\\u200b\\ufeff\\u2028");
     }
@@ -44,7 +44,7 @@ class TerminalEscapesTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreShown() throws IOException {
+    void invalidUtf8IsEscaped() throws IOException {
         assertThat(shown(new byte[] {'a', (byte) 0x9b, '1', (byte) 0xc3})).isEqualTo("a\\x9b1\\xc3");
         assertThat(shown("Grüße\n".getBytes(ISO_8859_1))).isEqualTo("Gr\\xfc\\xdfe\n");
         // A control character in more bytes than it needs

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class LogDumpTest {
-    /// What a person sees of one dump.
+    /// The result of one dump.
     private record Run(int exitCode, String out, String err) {}
 
     @TempDir
@@ -91,7 +91,7 @@ class LogDumpTest {
     }
 
     @Test
-    void everyCutOfTheSecondBatchIsReported() throws IOException {
+    void everyTruncationOfTheSecondBatchIsReported() throws IOException {
         byte[] bytes = Files.readAllBytes(segment);
         // Its first seven bytes are zeros, which look like space allocated ahead.
         for (int size = firstBatchBytes + 8; size < bytes.length; size++) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The same node that `chronik start` runs, on loopback and without HTTP.
 public final class HostedNode implements Hosted {
-    /// No test shall wait for what only helps a large cluster.
+    /// Defaults that avoid delays and partitions that only a large cluster needs.
     private static final Map<String, String> QUICK = Map.of(
             "group.initial.rebalance.delay.ms",
             "0",

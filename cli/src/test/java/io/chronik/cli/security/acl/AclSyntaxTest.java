@@ -27,7 +27,7 @@ class AclSyntaxTest {
 
     @ParameterizedTest
     @CsvSource({"AlterConfigs", "alter-configs", "ALTER_CONFIGS", "alterconfigs"})
-    void operationsAreTakenInEverySpellingOfKafkas(String written) {
+    void operationsAreAcceptedInEveryKafkaSpelling(String written) {
         assertThat(AclSyntax.operation(written)).isEqualTo(AclOperation.ALTER_CONFIGS);
     }
 
@@ -52,12 +52,12 @@ class AclSyntaxTest {
         topic     | topic has no name; use topic:NAME
         cluster:a | the cluster resource has no name; use just cluster
         """)
-    void whatIsNoResourceIsExplained(String written, String message) {
+    void anInvalidResourceIsExplained(String written, String message) {
         assertThatThrownBy(() -> AclSyntax.target(written)).hasMessageStartingWith(message);
     }
 
     @Test
-    void anOperationThatNobodyAsksForIsRefused() {
+    void anOperationThatDoesNotApplyIsRejected() {
         assertThatThrownBy(() -> AclSyntax.requireFit(AclOperation.WRITE, AclSyntax.target("group:a")))
                 .hasMessageStartingWith(
                         "the operation write does not apply to a group; choose one of: alter-configs, delete");

@@ -56,7 +56,7 @@ class SecurityChecksTest {
     }
 
     @Test
-    void anOpenClusterIsOpenInEachOfItsListeners() {
+    void anUnsecuredClusterHasAFindingForEachListener() {
         assertThat(found(
                         new AuthorizationState("off", false, false, NONE),
                         Map.of(
@@ -81,7 +81,7 @@ class SecurityChecksTest {
     }
 
     @Test
-    void aSecuredClusterHasNothingOpenButWhatItsRulesSay() {
+    void aSecuredClusterHasFindingsOnlyAboutItsAcls() {
         Map<String, String> settings =
                 Map.of("listeners", "PLAINTEXT://10.0.0.1:9092", "chronik.http.listener", "10.0.0.1:8080");
         List<AclBinding> acls = List.of(
@@ -146,7 +146,7 @@ class SecurityChecksTest {
     }
 
     @Test
-    void whatEndsSoonIsToldInTime() {
+    void expiringCertificatesAreReportedInTime() {
         // Given
         List<AclBinding> acls = List.of(
                 rule("User:ann", "*", PatternType.LITERAL, AclPermissionType.ALLOW),

@@ -33,7 +33,7 @@ class CertificateAuthorityTest {
 
     private final Instant now = Instant.now();
 
-    /// As a node makes it; `signer` has the key, unless somebody cheats.
+    /// A request as a node creates it. It is forged if `signer` does not hold the request's key.
     static String request(KeyPair asked, KeyPair signer, String uri, String... hosts) throws Exception {
         List<GeneralName> names =
                 Arrays.stream(hosts).map(CertificateHosts::name).collect(Collectors.toList());
@@ -55,7 +55,7 @@ class CertificateAuthorityTest {
                 request(keys, keys, NodeCertificateRequest.uri(CLUSTER, node), "a.example", "10.0.0.7"), CLUSTER, node);
     }
 
-    /// By the rules of PKIX, for somebody who trusts `anchor` alone.
+    /// PKIX validation for a client that trusts only `anchor`.
     private static void validate(List<X509Certificate> chain, X509Certificate anchor) throws Exception {
         CertPath path = CertificateFactory.getInstance("X.509").generateCertPath(chain);
         PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(anchor, null)));
@@ -89,7 +89,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void whoTrustsAnEarlierAuthorityTrustsWhatTheNextOnesSign() throws Exception {
+    void aClientThatTrustsAnEarlierCaTrustsItsSuccessors() throws Exception {
         // Given
         CertificateAuthority first = CertificateAuthority.make(CLUSTER, now);
         CertificateAuthority second = first.successor(now);
@@ -115,7 +115,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void anAuthorityIsTheSameWhenItWasWrittenAndRead() {
+    void aCaSurvivesBeingWrittenAndRead() {
         CertificateAuthority authority =
                 CertificateAuthority.make(CLUSTER, now).successor(now).successor(now);
         CertificateAuthority read = CertificateAuthority.read(authority.pem(), "it");
@@ -125,7 +125,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void aRequestThatIsNotTheNodesIsRefused() throws Exception {
+    void aForgedOrForeignRequestIsRejected() throws Exception {
         KeyPair own = CertificateSigner.newKeys();
         KeyPair other = CertificateSigner.newKeys();
         String right = NodeCertificateRequest.uri(CLUSTER, 1);

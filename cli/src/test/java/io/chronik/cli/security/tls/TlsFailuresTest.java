@@ -26,7 +26,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a person reads when a command does not get in by TLS: one line that says what to do.
+/// The error message for each way in which a command's TLS connection can fail: one line that says what to do.
 class TlsFailuresTest {
     private static final Duration LIFE = Duration.ofDays(10);
 
@@ -36,7 +36,7 @@ class TlsFailuresTest {
     @TempDir
     private Path directory;
 
-    /// Speaks TLS, and says nothing behind the handshake.
+    /// Completes the TLS handshake, and then sends nothing.
     private final class Server implements AutoCloseable {
         private final ServerSocket socket;
 
@@ -68,7 +68,7 @@ class TlsFailuresTest {
                     client.setSoTimeout(5_000);
                     client.getInputStream().transferTo(java.io.OutputStream.nullOutputStream());
                 } catch (IOException e) {
-                    // The client has gone, or this server.
+                    // The client or this server has closed.
                 }
             }
         }
@@ -99,7 +99,7 @@ class TlsFailuresTest {
     }
 
     @Test
-    void theNodesCertificateIsNotGood() throws Exception {
+    void anInvalidNodeCertificateIsExplained() throws Exception {
         try (Server server = new Server(CertificateHosts.all(), now, false)) {
             assertThat(complaint(server.address(), CertificateAuthority.make("c", now)))
                     .contains("is not signed by a CA that this client trusts", "authority.pem");
@@ -115,7 +115,7 @@ class TlsFailuresTest {
     }
 
     @Test
-    void theNodeWantsAnotherCertificateOfTheClient() throws Exception {
+    void aRejectedClientCertificateIsExplained() throws Exception {
         Path foreign = Files.writeString(
                 directory.resolve("foreign.pem"),
                 CertificateAuthority.make("c", now).client("ann", now, LIFE).pem());
@@ -127,7 +127,7 @@ class TlsFailuresTest {
     }
 
     @Test
-    void whereThereIsNoTlsItIsSaid() throws Exception {
+    void aPlaintextListenerIsReported() throws Exception {
         try (ServerSocket plain = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofPlatform().daemon().start(() -> closeAll(plain));
             assertThat(complaint("127.0.0.1:" + plain.getLocalPort(), authority))
@@ -136,7 +136,7 @@ class TlsFailuresTest {
     }
 
     @Test
-    void whereThereIsOnlyTlsItIsSaid() throws Exception {
+    void aTlsOnlyListenerIsReported() throws Exception {
         try (Server server = new Server(CertificateHosts.all(), now, false)) {
             StringWriter err = new StringWriter();
             Chronik.commandLine("topic")
@@ -147,13 +147,13 @@ class TlsFailuresTest {
         }
     }
 
-    /// As a node does that reads no request in what came.
+    /// Behaves like a plaintext node that cannot parse what it received.
     private static void closeAll(ServerSocket server) {
         while (!server.isClosed()) {
             try (Socket client = server.accept()) {
                 var _ = client.getInputStream().read();
             } catch (IOException e) {
-                // The next one.
+                // Continue with the next connection.
             }
         }
     }
