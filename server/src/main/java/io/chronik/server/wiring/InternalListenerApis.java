@@ -56,6 +56,11 @@ record InternalListenerApis(JoinedNode node, Map<ApiKeys, ApiHandler> ofFeatures
                 new SecureRandom(),
                 node.resources().config().cluster().replication().lagTimeMaxMs(),
                 node.replicas().throttles().leader());
+        return routeFetch(raft, replicas);
+    }
+
+    /// Fetch on the internal listener is either for the metadata log or from a follower of a partition.
+    static ApiHandler routeFetch(ApiHandler raft, ApiHandler replicas) {
         return request -> {
             if (isOfMetadata(request)) raft.handle(request);
             else replicas.handle(request);

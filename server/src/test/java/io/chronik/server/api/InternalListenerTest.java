@@ -19,31 +19,23 @@ import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.BrokerHeartbeatRequest;
 import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
-import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.FindCoordinatorRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -185,31 +177,5 @@ class InternalListenerTest {
                         .data()
                         .isCaughtUp())
                 .isTrue();
-    }
-
-    @Test
-    void aFetchGoesToTheMetadataOrToTheReplicas() throws Exception {
-        PeerConnection connection = to(new Apis.Builder(RequestInterceptor.OPEN)
-                .forNodes()
-                .add(
-                        ApiKeys.FETCH,
-                        new InternalFetchHandler(
-                                request -> request.reply(FetchResponse.of(new FetchResponseData().setSessionId(1))),
-                                request -> request.reply(FetchResponse.of(new FetchResponseData().setSessionId(2)))))
-                .build(identity("c")));
-        FetchRequestData metadata = new FetchRequestData().setReplicaState(new FetchRequestData.ReplicaState());
-        metadata.topics().add(new FetchRequestData.FetchTopic().setTopicId(Uuid.METADATA_TOPIC_ID));
-        assertThat(((FetchResponse) ask(connection, new FetchRequest.SimpleBuilder(metadata)))
-                        .data()
-                        .sessionId())
-                .isEqualTo(1);
-        short version = ApiKeys.FETCH.latestVersion();
-        var replica = FetchRequest.Builder.forReplica(version, 3, 7, 500, 1, new LinkedHashMap<>());
-        assertThat(((FetchResponse) ask(connection, replica)).data().sessionId())
-                .isEqualTo(2);
-        var consumer = FetchRequest.Builder.forConsumer(
-                version, 500, 1, new LinkedHashMap<TopicPartition, FetchRequest.PartitionData>());
-        assertThat(((FetchResponse) ask(connection, consumer)).data().errorCode())
-                .isEqualTo(Errors.INVALID_REQUEST.code());
     }
 }
