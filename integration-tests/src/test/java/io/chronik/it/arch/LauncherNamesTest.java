@@ -24,7 +24,7 @@ class LauncherNamesTest {
     private static final Pattern METHODS = Pattern.compile("([\\w.]+)::\\{?([\\w,]+)");
 
     /// A fully qualified name, or one relative to `io.chronik` as the launcher passes it to its training runs.
-    private static final Pattern MAIN_CLASS = Pattern.compile("(?:io\\.chronik\\.| )((?:[a-z]+\\.)+[A-Z]\\w+)\\s");
+    private static final Pattern MAIN_CLASS = Pattern.compile(" (?:io\\.chronik\\.)?((?:[a-z]+\\.)+[A-Z]\\w+)\\s");
 
     @Test
     void everyMethodInAnInliningFlagExists() throws Exception {
