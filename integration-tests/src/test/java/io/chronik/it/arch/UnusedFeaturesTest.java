@@ -1,0 +1,71 @@
+package io.chronik.it.arch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.it.node.NodeProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// An idle node loads only the classes that register a feature and its permissions. The classes that hold its state
+/// and start its threads, and the libraries behind them, stay unloaded.
+@Tag("node")
+class UnusedFeaturesTest {
+    private static final Pattern FEATURE_CLASS = Pattern.compile(
+            " ((?:io\\.chronik\\.(?:groups|transactions|console)|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
+
+    @Test
+    void theirImplementationIsLoadedByTheFirstRequest(@TempDir Path directory) throws Exception {
+        // Given a node without the class archive, which would load all of its classes at once
+        Path classLog = directory.resolve("classes");
+        try (NodeProcess node = NodeProcess.in(directory.resolve("node"))
+                .environment("CHRONIK_CLASS_ARCHIVE", "off")
+                .jvm("-Xlog:class+load:file=" + classLog)
+                .start()) {
+            assertThat(featureClasses(classLog))
+                    .contains("io.chronik.groups.GroupsFeature")
+                    .isSubsetOf(
+                            "io.chronik.console.ConsoleFeature",
+                            "io.chronik.groups.GroupsFeature",
+                            "io.chronik.groups.api.GroupAuthorization",
+                            "io.chronik.groups.api.OffsetAuthorization",
+                            "io.chronik.groups.api.GroupChanges",
+                            "io.chronik.transactions.TransactionsFeature",
+                            "io.chronik.transactions.api.TransactionAuthorization",
+                            "io.chronik.transactions.api.TransactionChanges",
+                            // The JVM loads, without linking them, the types that the lambdas of a feature return.
+                            "io.chronik.groups.api.GroupApis",
+                            "io.chronik.transactions.api.TransactionApis",
+                            "io.chronik.transactions.TransactionMetrics",
+                            "io.chronik.transactions.coordinator.TransactionMeter");
+
+            // When
+            try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
+                admin.listGroups().all().get();
+            }
+
+            // Then
+            assertThat(featureClasses(classLog))
+                    .contains("io.chronik.groups.coordinator.Groups")
+                    .doesNotContain("io.chronik.transactions.coordinator.Transactions");
+        }
+    }
+
+    /// Nested classes and lambdas count as their top-level class.
+    private static Set<String> featureClasses(Path classLog) throws IOException {
+        return FEATURE_CLASS
+                .matcher(Files.readString(classLog))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,215 @@
+package io.chronik.server.feature;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.security.SecurityFeature;
+import io.chronik.server.Node;
+import io.chronik.server.config.ConfigProblem;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.net.RawClient;
+import io.chronik.server.startup.StartFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData;
+import org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.GetTelemetrySubscriptionsRequest;
+import org.apache.kafka.common.requests.GetTelemetrySubscriptionsResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs real nodes with a [ProbeFeature]. It lives in this module because no node starts without a security
+/// provider.
+class FeatureTest {
+    @TempDir
+    Path directory;
+
+    private final List<String> events = new CopyOnWriteArrayList<>();
+    private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
+
+    @AfterEach
+    void nothingWasFatal() {
+        assertThat(fatal).isEmpty();
+    }
+
+    @Test
+    void phasesRunInOrderAndAreUndoneInReverse() {
+        start(config(), probe("b"), probe("a")).close();
+
+        assertThat(events)
+                .containsExactly(
+                        "configure a",
+                        "configure b",
+                        "install a",
+                        "install b",
+                        "start a",
+                        "start b",
+                        "undo start b",
+                        "undo start a",
+                        "undo install b",
+                        "undo install a",
+                        "undo configure b",
+                        "undo configure a");
+    }
+
+    @Test
+    void aFailedStartUndoesWhatWasDoneAndReleasesTheDataDirectory() {
+        // When
+        assertThatThrownBy(() -> start(config(), probe("a"), probe("b").failingIn("install"), probe("c")))
+                .isInstanceOf(StartFailure.class)
+                .hasMessage("b cannot install");
+
+        // Then
+        assertThat(events)
+                .containsExactly(
+                        "configure a",
+                        "configure b",
+                        "configure c",
+                        "install a",
+                        "install b",
+                        "undo install b",
+                        "undo install a",
+                        "undo configure c",
+                        "undo configure b",
+                        "undo configure a");
+        start(config()).close();
+    }
+
+    @Test
+    void aDisabledFeatureIsNeverCalled() {
+        start(config(ProbeFeature.SETTING + "=0"), probe("a")).close();
+
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aNodeWithoutASecurityProviderDoesNotStart() {
+        Features features = Features.of(List.of(probe("a")));
+
+        assertThatThrownBy(() -> Node.start(config(), features, fatal::add, UnaryOperator.identity()))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContaining("exactly one security provider");
+        assertThat(events).isEmpty();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aRequestIsAdvertisedAndItsFirstUseBuildsTheCoordinator() throws IOException {
+        try (Node node = start(config(ProbeFeature.SETTING + "=123"), probe("a").contributing());
+                RawClient client = connect(node)) {
+            assertThat(client.ping().apiVersion(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS.id))
+                    .isNotNull();
+            assertThat(events).doesNotContain("coordinator built", "topic exists");
+
+            assertThat(send(client).pushIntervalMs()).isEqualTo(123);
+
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(events).contains("topic exists", "load 0"));
+        }
+        assertThat(events).containsOnlyOnce("coordinator built", "coordinator shut down");
+
+        // After a restart, the existing topic is reason enough.
+        events.clear();
+        try (var _ = start(config(), probe("a").contributing())) {
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(events).contains("load 0"));
+        }
+    }
+
+    @Test
+    void aRequestThatTheAclsDenyNeverReachesItsHandler() throws IOException {
+        NodeConfig config = config("authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        try (Node node = start(config, probe("a").contributing());
+                RawClient client = connect(node)) {
+            assertThat(send(client).errorCode()).isEqualTo(Errors.CLUSTER_AUTHORIZATION_FAILED.code());
+            assertThat(events).doesNotContain("coordinator built");
+        }
+    }
+
+    @Test
+    void routesMetricsSettingsAndHealthFindingsAreServed() throws Exception {
+        ConfigResource self = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        try (Node node = start(
+                        config("chronik.http.listener=127.0.0.1:0"), probe("a").contributing());
+                Admin admin = Admin.create(node.context().clientProperties())) {
+            Config described = requireNonNull(
+                    admin.describeConfigs(List.of(self)).all().get().get(self));
+
+            assertThat(get(node, "/probe")).isEqualTo("hello");
+            assertThat(get(node, "/metrics")).contains("\nchronik_probe 7.0\n");
+            assertThat(described.get(ProbeFeature.SETTING).value()).isEqualTo("1000");
+            assertThat(described.get(HealthChecks.SETTING).value()).isEqualTo("the probe is overheating");
+        }
+    }
+
+    @Test
+    void aFeaturesSettingIsValidated() {
+        assertThatThrownBy(() -> config(ProbeFeature.SETTING + "=-1"))
+                .isInstanceOf(ConfigProblem.class)
+                .hasMessageContaining("must be at least 0");
+    }
+
+    private ProbeFeature probe(String name) {
+        return new ProbeFeature(name, events);
+    }
+
+    private NodeConfig config(String... more) {
+        List<String> settings = new ArrayList<>(List.of(
+                "log.dirs=" + directory.resolve("data"),
+                "listeners=PLAINTEXT://127.0.0.1:0",
+                "chronik.internal.listener=127.0.0.1:0"));
+        if (Stream.of(more).noneMatch(setting -> setting.startsWith("chronik.http.listener")))
+            settings.add("chronik.http.listener=off");
+        settings.addAll(List.of(more));
+        return new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
+    }
+
+    private Node start(NodeConfig config, Feature... features) {
+        List<Feature> all = new ArrayList<>(List.of(features));
+        all.add(new SecurityFeature());
+        return Node.start(config, Features.of(all), fatal::add, UnaryOperator.identity());
+    }
+
+    private static RawClient connect(Node node) throws IOException {
+        int port = node.ports().values().iterator().next();
+        return new RawClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    }
+
+    private static GetTelemetrySubscriptionsResponseData send(RawClient client) throws IOException {
+        AbstractRequest request =
+                new GetTelemetrySubscriptionsRequest(new GetTelemetrySubscriptionsRequestData(), (short) 0);
+        return ((GetTelemetrySubscriptionsResponse) client.send(request, 1).receive(request, 1)).data();
+    }
+
+    private static String get(Node node, String path) throws IOException {
+        try (InputStream body = URI.create("http://" + node.httpAddress().orElseThrow() + path)
+                .toURL()
+                .openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
