@@ -3,8 +3,8 @@
 ///
 /// Start reading at [PartitionLog], which is what a partition can do with its log, and then at [SegmentedLog],
 /// which implements it. [LogStore] opens the logs of a data directory. [SingleLog] opens a log that has a directory
-/// of its own, for the metadata. All file access goes through [Disk][io.chronik.log.disk.Disk] and all threads come
-/// from [LogThreads], so the simulator can replace both.
+/// of its own, for the metadata. All file access goes through [Disk][io.chronik.log.disk.Disk] and the syncer and
+/// background threads come from [LogThreads], so the simulator can replace both.
 ///
 /// This package assembles the packages below. Each of them uses only those listed before it.
 ///

@@ -20,9 +20,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Some logs of one directory under one seed: appends, syncs in every way that there is, rolls, retention, truncations,
-/// deletions, full disks, failed syncs, kills, power cuts (also while a start recovers), on a [SimulatedDisk], compared
-/// with a model after every restart.
+/// Some logs of one directory under one seed: appends, syncs in every way that there is, rolls, retention,
+/// truncations, deletions, full disks, failed syncs, kills, power cuts (also while a start recovers), on a
+/// [SimulatedDisk], compared with a model after every restart.
 ///
 /// More seeds: `java -cp … io.chronik.log.CrashSimulation FIRST_SEED COUNT`.
 final class CrashSimulation {
@@ -30,7 +30,7 @@ final class CrashSimulation {
     private static final int STEPS = 150;
     private static final int MAX_LOGS = 4;
 
-    /// More than the largest round of all logs.
+    /// More than the largest group commit of all logs.
     private static final int ROUND_BYTES = 16 << 10;
 
     private final long seed;
@@ -43,13 +43,13 @@ final class CrashSimulation {
     private final JournalThread journalThread = new JournalThread();
     private final int journalHalfBytes;
 
-    /// How often a round is of the whole file system, or of the commit journal.
+    /// How often a group commit is of the whole file system, or of the commit journal.
     private final int togetherPercent;
 
     private final int journaledPercent;
 
-    /// How many of the crashes that the dice would have do not happen. Without a long life of one process the halves of
-    /// the journal are not written again and again.
+    /// How many of the crashes that the dice would have do not happen. Without a long life of one process the
+    /// halves of the journal are not written again and again.
     private final int calmPercent;
 
     private long nowMs = 10_000;
@@ -209,7 +209,7 @@ final class CrashSimulation {
         asked.forEach(Asked::onDone);
     }
 
-    /// By one of the ways that a round has.
+    /// By one of the ways that a group commit has.
     private void make(List<SyncTask> tasks) throws IOException {
         List<SyncTask> left = random.nextInt(100) < journaledPercent ? journal(tasks) : tasks;
         if (random.nextInt(100) >= togetherPercent) for (SyncTask task : left) task.sync();

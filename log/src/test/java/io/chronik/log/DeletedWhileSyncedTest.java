@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A topic goes while a round of the syncer has its first records in hand.
+/// A topic goes while a group commit has its first records in hand.
 class DeletedWhileSyncedTest {
     @TempDir
     Path directory;
@@ -55,7 +55,7 @@ class DeletedWhileSyncedTest {
         assertThat(logs.failure).hasNullValue();
     }
 
-    /// As a replica that is given up, or was moved to another node.
+    /// As a replica that goes offline, or was moved to another node.
     @Test
     void aSyncOfALogThatWasClosedAndSetAsideFailsNobody() throws IOException {
         // Given

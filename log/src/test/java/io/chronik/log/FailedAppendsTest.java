@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A log whose disk refuses appends for a while.
+/// A log whose disk rejects appends for a while.
 class FailedAppendsTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));

@@ -80,7 +80,7 @@ class FileLogStoreTest {
     }
 
     @Test
-    void stopsCleanlyAfterARoundOfSeveralLogs() {
+    void stopsCleanlyAfterAGroupCommitOfSeveralLogs() {
         // Given
         FileLogStore store = open();
         List<PartitionLog> logs = new ArrayList<>();
@@ -174,7 +174,7 @@ class FileLogStoreTest {
     }
 
     @Test
-    void refusesADirectoryInUse() {
+    void rejectsADirectoryInUse() {
         // Given
         FileLogStore store = open();
 

@@ -82,7 +82,7 @@ class FollowerLogTest {
 
     @ParameterizedTest
     @MethodSource("wrong")
-    void refusesAllOfWhatIsNotTheNext(String why, Consumer<ByteBuffer> change) throws IOException {
+    void rejectsAllOfWhatIsNotTheNext(String why, Consumer<ByteBuffer> change) throws IOException {
         // Given
         ByteBuffer bytes = fetched();
         change.accept(bytes);
@@ -98,7 +98,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void refusesWhatItHasAlready() throws IOException {
+    void rejectsWhatItHasAlready() throws IOException {
         // Given
         var _ = follower.appendAsFollower(MemoryRecords.readableRecords(fetched()), 2000);
 
@@ -137,7 +137,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void beginsAnewWhereTheLeadersLogBegins() throws IOException {
+    void restartsWhereTheLeadersLogBegins() throws IOException {
         // Given
         for (int i = 0; i < 50; i++) {
             var _ = follower.appendAsLeader(Batches.idempotent(9, 0, i, "value " + i), 1, Origin.CLIENT, 2000);
@@ -158,7 +158,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void beginsAnewInTheMiddleOfWhatItHas() throws IOException {
+    void restartsInTheMiddleOfWhatItHas() throws IOException {
         // Given
         for (int i = 0; i < 50; i++) {
             var _ = follower.appendAsLeader(Batches.of(1000, "value " + i), 1, Origin.CLIENT, 2000);
@@ -175,7 +175,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void beginsAnewInTheMiddleOfABatchOfItsLeader() throws IOException {
+    void restartsInTheMiddleOfABatchOfItsLeader() throws IOException {
         // Given
         follower.restartAt(1);
 
@@ -191,10 +191,10 @@ class FollowerLogTest {
         assertThat(reopened.view().endOffset()).isEqualTo(6);
     }
 
-    /// A replica would go on asking a log that refuses, in a process that should have ended (fsync is not to be
+    /// A replica would go on asking a log that rejects, in a process that should have ended (fsync is not to be
     /// retried).
     @Test
-    void aSyncThatFailsWhileTheLogIsCutEndsTheProcess() throws IOException {
+    void aSyncThatFailsWhileTheLogIsTruncatedEndsTheProcess() throws IOException {
         for (boolean anew : List.of(false, true)) {
             for (int syncs = 0; ; syncs++) {
                 // Given: nothing is durable, not even the directory
@@ -304,7 +304,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void aTruncationThatMeetsRottenBytesLeavesALogThatRefuses() throws IOException {
+    void aTruncationThatMeetsRottenBytesLeavesALogThatRejects() throws IOException {
         // Given
         for (int i = 0; i < 3; i++) {
             var _ = follower.appendAsLeader(Batches.idempotent(7, 0, i, "x".repeat(200) + i), 3, Origin.CLIENT, 1000);

@@ -43,7 +43,7 @@ class LogThreadsTest {
         LogOwner client = new LogOwner(log);
         List<String> expected = new ArrayList<>();
 
-        // When: enough rounds for the journal to be made and used
+        // When: enough group commits for the journal to be made and used
         for (int i = 0; i < 2 * JournaledSync.ROUNDS_BEFORE; i++) {
             MemoryRecords records = Batches.of(1000, "v" + i);
             var _ = log.appendAsLeader(records, 1, PartitionLog.Origin.CLIENT, 0);

@@ -18,7 +18,7 @@ public final class ManualSyncer implements DiskSyncer {
         waiting.add(client);
     }
 
-    /// One round: takes everybody who asked, syncs, then tells them.
+    /// One group commit: takes everybody who asked, syncs, then tells them.
     public void runRound() {
         List<Client> clients = List.copyOf(waiting);
         waiting.clear();

@@ -152,7 +152,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void refusesOffsetsOutsideTheLog() {
+    void rejectsOffsetsOutsideTheLog() {
         // Given
         PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "a", "b"));
@@ -240,7 +240,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void aBatchDoesNotOvertakeOneThatWasTurnedAwayFromALogWithoutItsBeginning() throws IOException {
+    void aBatchDoesNotOvertakeOneThatWasRejectedFromALogWithoutItsBeginning() throws IOException {
         // Given
         PartitionLog log = logs.open(LogSettings.defaults());
         append(log, Batches.of(1000, "removed", "kept"));
@@ -271,7 +271,7 @@ class SegmentedLogTest {
     }
 
     @Test
-    void aBatchThatHasOvertakenItsProducersFirstOneIsRefused() {
+    void aBatchThatHasOvertakenItsProducersFirstOneIsRejected() {
         PartitionLog log = logs.open(LogSettings.defaults());
         assertThat(append(log, Batches.idempotent(9, 0, 2, "c")))
                 .isInstanceOfSatisfying(

@@ -188,7 +188,7 @@ final class SimulatedLog {
     }
 
     private void compare() throws IOException {
-        // A torn batch before a segment that was not durable either: kept and reported rather than cut.
+        // A torn batch before a segment that was not durable either: kept and reported rather than truncated.
         if (log.view().damagedFromOffset() >= durableEnd)
             log.truncateTo(log.view().damagedFromOffset());
         LogView view = log.view();

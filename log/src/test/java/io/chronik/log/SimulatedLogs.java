@@ -26,8 +26,8 @@ import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
-/// A log directory as [FileLogStore] has it, without threads: for a process of a simulated cluster, which decides when
-/// background work runs and when a round of syncs takes place.
+/// A log directory as [FileLogStore] has it, without threads: for a process of a simulated cluster, which decides
+/// when background work runs and when a group commit takes place.
 public final class SimulatedLogs {
     private static final String PARTITIONS = "partitions";
     private static final String QUARANTINE = "quarantine";
@@ -46,7 +46,7 @@ public final class SimulatedLogs {
         void after(long delayMs, Runnable task);
     }
 
-    /// How a round becomes durable.
+    /// How a group commit becomes durable.
     public enum Round {
         EACH_FILE,
         FILE_SYSTEM,

@@ -101,7 +101,7 @@ class SingleLogTest {
     }
 
     @Test
-    void itBeginsAnewWhereASnapshotEnds() throws IOException {
+    void itRestartsWhereASnapshotEnds() throws IOException {
         // Given
         PartitionLog log = open();
         append(log, "a", "b");

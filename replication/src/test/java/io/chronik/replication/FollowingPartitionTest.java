@@ -65,7 +65,7 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     @Test
-    void aLateAnswerChangesNothing() {
+    void aLateResponseChangesNothing() {
         // Given
         followWithTwoRecords();
         FetchPoint before = peers.points.get(1);
@@ -78,7 +78,7 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     @Test
-    void divergenceCutsTheLogAndAsksFromThere() {
+    void divergenceTruncatesTheLogAndAsksFromThere() {
         // Given
         followWithTwoRecords();
         partition.assign(led(OTHER, 2, 2, SELF, OTHER));
@@ -93,7 +93,7 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     @Test
-    void whatIsCommittedIsNotCutWithoutAnUncleanElection() {
+    void whatIsCommittedIsNotTruncatedWithoutAnUncleanElection() {
         // Given
         followWithTwoRecords();
         partition.assign(led(OTHER, 2, 2, SELF, OTHER));
@@ -110,7 +110,7 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     @Test
-    void afterAnUncleanElectionWhatTheLeaderLacksIsCut() {
+    void afterAnUncleanElectionWhatTheLeaderLacksIsTruncated() {
         // Given
         followWithTwoRecords();
         partition.assign(new Assignment(List.of(SELF, OTHER), List.of(OTHER), OTHER, 2, 2, 2));
@@ -126,7 +126,7 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     @Test
-    void aFollowerBelowTheLeadersStartBeginsAnewThere() {
+    void aFollowerBelowTheLeadersStartRestartsThere() {
         // Given
         followWithTwoRecords();
 
@@ -176,7 +176,7 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     @Test
-    void damagedRecordsAreRefusedAndAskedForAgain() {
+    void damagedRecordsAreRejectedAndAskedForAgain() {
         // Given
         partition.assign(led(OTHER, 1, 1, SELF, OTHER));
         MemoryRecords damaged = fetched(0, 1, "a");

@@ -10,7 +10,7 @@ class IsrProposerTest {
     private static final int MAX_LAG_MS = 10_000;
 
     @Test
-    void anAnswerOfAnotherProposalChangesNothing() {
+    void aResponseOfAnotherProposalChangesNothing() {
         // Given
         Assignment assignment = new Assignment(List.of(1, 2), List.of(1), 1, 1, 0, -1);
         ReplicaProgress progress = new ReplicaProgress(1, assignment.isr(), 1, 0, 0, 0);

@@ -94,7 +94,7 @@ class LeadingPartitionTest extends OneReplica {
     }
 
     @Test
-    void aProposalWithoutAnAnswerHoldsTheHighWatermarkAndIsAskedAgain() {
+    void aProposalWithoutAResponseHoldsTheHighWatermarkAndIsAskedAgain() {
         // Given
         partition.assign(led(SELF, 1, 1, SELF));
         partition.onFollowerFetch(new FollowerPosition(OTHER, 7, 1, 0, -1, 0));
@@ -164,7 +164,7 @@ class LeadingPartitionTest extends OneReplica {
 
     /// Who is answered may use the buffer for the next request.
     @Test
-    void whatWasTurnedAwayIsRememberedBeforeItsSenderIsAnswered() {
+    void whatWasRejectedIsRememberedBeforeItsSenderIsAnswered() {
         // Given
         partition.assign(led(SELF, 1, 1, SELF));
         partition.append(Batches.of(1_000, "removed"), Acks.LEADER, TIMEOUT_MS, answers::add);
@@ -219,7 +219,7 @@ class LeadingPartitionTest extends OneReplica {
     }
 
     @Test
-    void aBatchDoesNotOvertakeOneThatTheDiskRefused() {
+    void aBatchDoesNotOvertakeOneThatTheDiskRejected() {
         // Given
         leadALogWithoutItsBeginning();
         disk.capacity(0);

@@ -122,7 +122,7 @@ class PartitionTest extends OneReplica {
     }
 
     @Test
-    void belowTheMinimumInSyncAcksAllIsRefusedAndNothingIsAppended() {
+    void belowTheMinimumInSyncAcksAllIsRejectedAndNothingIsAppended() {
         // Given
         Partition strict = open(LogSettings.defaults(), 2);
         strict.assign(led(SELF, 1, 1, SELF));
@@ -180,7 +180,7 @@ class PartitionTest extends OneReplica {
     }
 
     @Test
-    void aRefusedBatchLeavesTheLogAsItWas() {
+    void aRejectedBatchLeavesTheLogAsItWas() {
         // Given
         MemoryRecords damaged = Batches.of(1_000, "a");
         damaged.buffer().put(damaged.sizeInBytes() - 1, (byte) 99);
@@ -198,7 +198,7 @@ class PartitionTest extends OneReplica {
     }
 
     @Test
-    void deletingRecordsAboveTheHighWatermarkIsRefused() {
+    void deletingRecordsAboveTheHighWatermarkIsRejected() {
         // Given
         partition.append(Batches.of(1_000, "a"), Acks.ALL, TIMEOUT_MS, answers::add);
 

@@ -161,7 +161,7 @@ class ReplicaProgressTest {
     }
 
     @Test
-    void aRefusedProposalCountsNoMore() {
+    void aRejectedProposalCountsNoMore() {
         // Given
         ReplicaProgress progress = progress(List.of(1), 1, 0);
         progress.advance(2, 1, 4, 10, 0);

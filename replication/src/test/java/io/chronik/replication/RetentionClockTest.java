@@ -24,7 +24,7 @@ class RetentionClockTest {
     }
 
     @Test
-    void believesAJumpAheadThatLasts() {
+    void acceptsAJumpAheadThatLasts() {
         // Given
         time.at(BEGIN_MS + YEAR_MS, 0);
 

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## After a crash
 ///
-/// Held bytes are lost unless the commit journal has them; if it does not, they were never reported as durable. The
-/// file ends with preallocated zeros, which recovery truncates as a torn tail. That is only safe in a log's last
-/// segment, so [DirectTails#end] trims the zeros and fsyncs before a segment is rolled.
+/// Bytes that were not written out are lost unless the commit journal has them, but lost bytes were never reported
+/// as durable. The file ends with preallocated zeros, which recovery truncates as a torn tail. That is only safe in
+/// a log's last segment, so [DirectTails#end] trims the zeros and fsyncs before a segment is rolled.
 ///
 /// ## Threads
 ///

@@ -71,7 +71,7 @@ class BatchValidatorTest {
     }
 
     @Test
-    void refusesEveryTruncation() {
+    void rejectsEveryTruncation() {
         ByteBuffer good = good();
         for (int size = 0; size < good.limit(); size++) {
             assertThat(error(good().limit(size)))
@@ -81,7 +81,7 @@ class BatchValidatorTest {
     }
 
     @Test
-    void refusesEveryFlippedBitOfWhatTheChecksumCovers() {
+    void rejectsEveryFlippedBitOfWhatTheChecksumCovers() {
         ByteBuffer good = good();
         for (int at = 8; at < good.limit(); at++) {
             if (at >= 12 && at < 16) continue;
@@ -197,9 +197,9 @@ class BatchValidatorTest {
                 .containsExactly(1);
     }
 
-    /// Written anew it would be 20 MB: no more than max.message.bytes of it are ever in memory.
+    /// Written again it would be 20 MB: no more than max.message.bytes of it are ever in memory.
     @Test
-    void refusesWhatTheTopicsCompressionMakesTooLarge() {
+    void rejectsWhatTheTopicsCompressionMakesTooLarge() {
         ByteBuffer sent = OddBatch.at(1).record(null, new byte[20_000_000]).build(CompressionType.ZSTD);
 
         assertThat(error(sent, TestSettings.compression("uncompressed"))).isEqualTo(Errors.MESSAGE_TOO_LARGE);

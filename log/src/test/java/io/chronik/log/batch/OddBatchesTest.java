@@ -41,10 +41,10 @@ class OddBatchesTest {
         return refusal(batch, settings).error();
     }
 
-    /// As Kafka, which takes them where it keeps the batch as it came, and fails where it writes it anew.
+    /// As Kafka, which takes them where it keeps the batch as it came, and fails where it writes it again.
     @ParameterizedTest
     @ValueSource(longs = {-2, -5, -NOW_MS, -(1L << 62)})
-    void aTimeBefore1970IsAnErrorOfItsRecordWhereTheBatchIsWrittenAnew(long timestamp) {
+    void aTimeBefore1970IsAnErrorOfItsRecordWhereTheBatchIsRewritten(long timestamp) {
         for (CompressionType source : CompressionType.values()) {
             for (String target : TARGETS) {
                 ByteBuffer sent = OddBatch.at(0)
@@ -67,7 +67,7 @@ class OddBatchesTest {
     }
 
     @Test
-    void aTimeThatIsNoTimeIsRefusedUnlessTheLogStampsItsOwn() {
+    void aTimeThatIsNoTimeIsRejectedUnlessTheLogStampsItsOwn() {
         LogSettings ownTime = TestSettings.logAppendTime("producer");
         long[][] baseAndDelta = {
             {Long.MIN_VALUE, 0},
@@ -88,7 +88,7 @@ class OddBatchesTest {
         }
     }
 
-    /// Kafka takes the flag off on a topic of CreateTime, and refuses it on the other kind.
+    /// Kafka takes the flag off on a topic of CreateTime, and rejects it on the other kind.
     @Test
     void whatAProducerSaysAboutLogAppendTimeDoesNotCount() {
         // Given
@@ -184,7 +184,7 @@ class OddBatchesTest {
     }
 
     @Test
-    void whatIsNotCompressedAsItSaysIsRefused() {
+    void whatIsNotCompressedAsItSaysIsRejected() {
         for (int codec = 1; codec < 8; codec++) {
             ByteBuffer sent =
                     OddBatch.at(1).record(KEY, VALUE).attributes(codec).build(CompressionType.NONE);

@@ -77,7 +77,7 @@ class ClosedLogsTest {
     }
 
     @Test
-    void whatWasClosedIsBelievedUnread() throws IOException {
+    void whatWasClosedIsTrustedUnread() throws IOException {
         // Given
         appendMany(0, 50);
         stop();
@@ -137,7 +137,7 @@ class ClosedLogsTest {
     }
 
     @Test
-    void isNotBelievedAboutALogThatWasCutSince() throws IOException {
+    void isNotTrustedAboutALogThatWasTruncatedSince() throws IOException {
         // Given
         appendMany(0, 50);
         stop();

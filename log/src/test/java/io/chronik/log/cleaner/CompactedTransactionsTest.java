@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// What compaction leaves of transactions: readers of committed records get the newest committed value of each key,
-/// and a log that is read anew knows which transactions are open.
+/// and a log that is read again knows which transactions are open.
 class CompactedTransactionsTest {
     private static final long RETENTION_MS = 1_000;
     private static final LogSettings SETTINGS = settings();

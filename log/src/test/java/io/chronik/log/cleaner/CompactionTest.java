@@ -311,10 +311,9 @@ class CompactionTest {
     }
 
     @Test
-    void whatACleanStopKnewOfTheOldSegmentsIsNotBelievedOfTheNewOnes() throws IOException {
-        // Given: two small segments, the second with half of the first one's keys, so that the new one has the first
-        // one's
-        // name and size.
+    void whatACleanStopKnewOfTheOldSegmentsIsNotTrustedOfTheNewOnes() throws IOException {
+        // Given: two small segments, the second with half of the first one's keys, so that the new one has the
+        // first one's name and size.
         log = logs.open(HALF_SEGMENTS);
         int batches = batchesOfASegment();
         for (int i = 0; i < batches; i++) put("key" + (10 + i), "value" + (100 + i));

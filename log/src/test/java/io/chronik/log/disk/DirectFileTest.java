@@ -25,7 +25,7 @@ class DirectFileTest {
     }
 
     @Test
-    void writesThroughTheCacheWhereDirectWritesAreRefused() throws IOException {
+    void writesThroughTheCacheWhereDirectWritesAreRejected() throws IOException {
         // Given
         try (DiskFile file = open()) {
             // When
@@ -39,7 +39,7 @@ class DirectFileTest {
     }
 
     @Test
-    void tellsOfAWriteThatTheCacheRefusesToo() throws IOException {
+    void tellsOfAWriteThatTheCacheRejectsToo() throws IOException {
         try (DiskFile file = open()) {
             disk.faults((operation, path) -> {
                 if (operation == Operation.WRITE) throw new IOException("Input/output error");

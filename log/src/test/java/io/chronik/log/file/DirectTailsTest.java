@@ -25,7 +25,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 import org.junit.jupiter.api.Test;
 
-/// Which logs are written past the page cache, and what becomes of them. Crashes are in [CrashSimulation].
+/// Which logs are written with direct I/O, and what becomes of them. Crashes are in [CrashSimulation].
 class DirectTailsTest {
     private static final LogSettings SETTINGS = TestSettings.segmentBytes(1 << 20);
     private static final TailLimits LIMITS = new TailLimits(512, 1024, 80, 8192, 1000, 100_000, 30_000);
@@ -43,7 +43,7 @@ class DirectTailsTest {
     }
 
     @Test
-    void aRoundKnowsWhichWayALogTakes() throws IOException {
+    void aGroupCommitKnowsWhichWayALogTakes() throws IOException {
         append(log, 10);
         assertThat(log.syncTask().isDirect()).isFalse();
 
@@ -165,7 +165,7 @@ class DirectTailsTest {
     }
 
     @Test
-    void aDiskThatRefusesDirectWritesGetsOrdinaryOnes() throws IOException {
+    void aDiskThatRejectsDirectWritesGetsOrdinaryOnes() throws IOException {
         appendAndSync(log, 1000);
         fail(Set.of(Operation.WRITE_DIRECTLY));
 

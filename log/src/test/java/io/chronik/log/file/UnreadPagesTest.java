@@ -67,7 +67,7 @@ class UnreadPagesTest {
     }
 
     @Test
-    void aNewSegmentBeginsAnew() {
+    void aNewSegmentStartsOver() {
         // Given
         pages.onDurable(0, 0);
         pages.onDurable(0, KEPT + 3 * STEP);

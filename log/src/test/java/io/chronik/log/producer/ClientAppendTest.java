@@ -41,7 +41,7 @@ class ClientAppendTest {
     }
 
     @Test
-    void whateverTheFirstHalfThrowsIsAnAnswer() {
+    void whateverTheFirstHalfThrowsOnlyFailsThatAppend() {
         List<Throwable> thrown = List.of(
                 new IllegalArgumentException("Invalid negative timestamp -5"),
                 new ArithmeticException("overflow"),
@@ -64,7 +64,8 @@ class ClientAppendTest {
         throw (RuntimeException) failure;
     }
 
-    /// Each of these settings, which the catalogue does not let through, makes another step of the first half throw.
+    /// Each of these settings, which the catalogue does not let through, makes another step of the first half
+    /// throw.
     @Test
     void theLogIsAsItWasWhereverTheFirstHalfThrows() throws Exception {
         List<LogSettings> broken = List.of(
@@ -113,7 +114,7 @@ class ClientAppendTest {
 
     /// The log no longer knows what it holds: that is not the client's fault, and must not look like it.
     @Test
-    void aBrokenInvariantOfTheSecondHalfIsNotAnAnswer() {
+    void aBrokenInvariantOfTheSecondHalfIsThrown() {
         AtomicBoolean broken = new AtomicBoolean();
         Disk wrong = (Disk) Proxy.newProxyInstance(
                 Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (_, method, arguments) -> {

@@ -15,8 +15,8 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
 
 /// A consumer with `read_committed`, as Kafka's is: it leaves out what a producer wrote from where an aborted
-/// transaction of it began, up to the producer's next abort marker. What it knows of one answer it has forgotten at
-/// the next.
+/// transaction of it began, up to the producer's next abort marker. What it knows of one response it has forgotten
+/// at the next.
 public final class CommittedReader {
     private CommittedReader() {}
 

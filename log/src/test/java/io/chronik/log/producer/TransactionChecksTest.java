@@ -76,7 +76,7 @@ class TransactionChecksTest {
 
     /// Whoever may write markers may send any.
     @Test
-    void anEndThatCanNotBeWrittenIsAnAnswer() {
+    void aMarkerThatCannotBeBuiltIsRejected() {
         AppendResult answer = log.appendMarker(new EndMarker(-1, EPOCH, 1, true), 1, 1, 3000);
         refused(answer, Errors.UNKNOWN_SERVER_ERROR);
         assertThat(log.view().endOffset()).isZero();
@@ -99,7 +99,7 @@ class TransactionChecksTest {
 
     /// The coordinator may have answered before it ended the transaction: then nobody would end what comes now.
     @Test
-    void anAnswerFromBeforeTheEndOfATransactionLetsNobodyIn() {
+    void aResponseFromBeforeTheEndOfATransactionLetsNobodyIn() {
         // Given
         long askedAt = log.view().endOffset();
         end(EPOCH, 1, 1);
@@ -110,7 +110,7 @@ class TransactionChecksTest {
     }
 
     @Test
-    void aLateAnswerAboutAnEarlierEpochTakesNobodysPlace() {
+    void aLateResponseAboutAnEarlierEpochTakesNobodysPlace() {
         admit(EPOCH + 1);
         admit(EPOCH);
 
@@ -165,7 +165,7 @@ class TransactionChecksTest {
                 Errors.INVALID_TXN_STATE);
     }
 
-    /// Its first batch may have been refused a moment before, and is sent again: this one must not take its place.
+    /// Its first batch may have been rejected a moment before, and is sent again: this one must not take its place.
     @Test
     void aTransactionWithAnEpochOfItsOwnBeginsWithSequenceZero() {
         // Given: a log that has not all producers any more.
@@ -210,7 +210,7 @@ class TransactionChecksTest {
         assertThat(end(EPOCH + 2, 1, 2)).isInstanceOf(Appended.class);
     }
 
-    /// Its answer was lost: it is written again, which does no harm.
+    /// Its response was lost: it is written again, which does no harm.
     @Test
     void aMarkerMayComeTwice() {
         admit(EPOCH);
@@ -222,7 +222,7 @@ class TransactionChecksTest {
     }
 
     @Test
-    void aMarkerOfAnEarlierCoordinatorIsRefused() {
+    void aMarkerOfAnEarlierCoordinatorIsRejected() {
         admit(EPOCH);
         write(EPOCH, 0);
         end(EPOCH, 7, 1);

@@ -65,7 +65,7 @@ public record TransactionHistory(List<Event> events) {
                 : Kind.COMMIT;
     }
 
-    /// The same of a log that was cut there, between two batches.
+    /// The same of a log that was truncated there, between two batches.
     TransactionHistory before(long endOffset) {
         return new TransactionHistory(
                 events.stream().filter(event -> event.baseOffset < endOffset).toList());

@@ -183,7 +183,7 @@ class TransactionsTest {
         return indexes;
     }
 
-    /// Another log that has fetched all of this one, in answers of other sizes than those of the appends.
+    /// Another log that has fetched all of this one, in responses of other sizes than those of the appends.
     private PartitionLog replica() throws IOException {
         PartitionLog follower = logs.open(FOLLOWER, TestSettings.segmentBytes(2500));
         while (follower.view().endOffset() < log.view().endOffset()) {

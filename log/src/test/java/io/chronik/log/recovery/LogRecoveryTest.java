@@ -62,7 +62,7 @@ class LogRecoveryTest {
     }
 
     @Test
-    void cutsTheTornTailAtEveryBytePositionOfTheLastThreeBatches() throws IOException {
+    void truncatesTheTornTailAtEveryBytePositionOfTheLastThreeBatches() throws IOException {
         // Given
         List<String> values = killedLog(LogSettings.defaults());
         byte[] whole = disk.content(logs.segment(0));
@@ -88,7 +88,7 @@ class LogRecoveryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 11, 12, 60, 61, 100, 4096, 100_000})
-    void cutsATailOfZerosOrGarbage(int tailBytes) throws IOException {
+    void truncatesATailOfZerosOrGarbage(int tailBytes) throws IOException {
         // Given
         List<String> values = killedLog(LogSettings.defaults());
         byte[] whole = disk.content(logs.segment(0));
@@ -111,7 +111,7 @@ class LogRecoveryTest {
 
     @ParameterizedTest(name = "byte {0} of a batch")
     @ValueSource(ints = {3, 7, 8, 11, 12, 15, 16, 17, 20, 22, 23, 26, 30, 40, 50, 52, 55, 60, 61, 70, 90})
-    void neverCutsDamageThatGoodBatchesFollow(int byteInBatch) throws IOException {
+    void neverTruncatesDamageThatGoodBatchesFollow(int byteInBatch) throws IOException {
         // Given
         List<String> values = killedLog(LogSettings.defaults());
         disk.corrupt(logs.segment(0), ends.get(9) + byteInBatch, 0x01);

@@ -57,7 +57,7 @@ class CommitJournalTest {
         var _ = log.appendAsLeader(Batches.of(1000, value), 1, Origin.CLIENT, 1000);
     }
 
-    /// One round, in the journal alone.
+    /// One group commit, in the journal alone.
     private void journal(PartitionLog... some) throws IOException {
         assertThat(logs.journal().isReady()).isTrue();
         List<SyncTask> tasks = Stream.of(some).map(PartitionLog::syncTask).toList();
@@ -95,7 +95,7 @@ class CommitJournalTest {
 
     @Test
     void smallAppendsAreJournaledWithoutBeingReadBack() throws IOException {
-        // Given: one of them comes while the round before is under way.
+        // Given: one of them comes while the group commit before is under way.
         PartitionLog log = open.getFirst();
         assertThat(logs.journal().isReady()).isTrue();
         disk.faults((operation, _) -> {
@@ -117,7 +117,7 @@ class CommitJournalTest {
     }
 
     @Test
-    void aRoundMayFollowBeforeTheOwnerHasHeardOfTheLast() throws IOException {
+    void aGroupCommitMayFollowBeforeTheOwnerHasHeardOfTheLast() throws IOException {
         PartitionLog log = open.getFirst();
         assertThat(logs.journal().isReady()).isTrue();
 
@@ -146,7 +146,8 @@ class CommitJournalTest {
     }
 
     @Test
-    void whatWasCutStaysCutAlthoughTheResetIsOverwrittenAndTheRoundBeforeItIsNot() throws IOException {
+    void whatWasTruncatedStaysTruncatedAlthoughTheResetIsOverwrittenAndTheGroupCommitBeforeItIsNot()
+            throws IOException {
         // Given
         PartitionLog cut = open.getFirst();
         PartitionLog other = open.getLast();
@@ -175,7 +176,7 @@ class CommitJournalTest {
     }
 
     @Test
-    void aRottenRoundTakesNoOtherWithIt() throws IOException {
+    void aRottenGroupCommitTakesNoOtherWithIt() throws IOException {
         // Given
         append(open.get(0), "second");
         journal(open.get(0));

@@ -98,7 +98,7 @@ class GroupCommitSyncerTest {
     }
 
     @Test
-    void gathersWhoAsksWhileARoundRunsInTheNextOne() throws InterruptedException {
+    void gathersWhoAsksWhileAGroupCommitRunsInTheNextOne() throws InterruptedException {
         // Given
         Client first = new Client();
         List<Client> others = List.of(new Client(), new Client(), new Client());

@@ -16,7 +16,7 @@ class JournalPolicyTest {
     }
 
     @Test
-    void twoLargeBatchesOfADirectLogAreWrittenOnceRoundAfterRound() {
+    void twoLargeBatchesOfADirectLogAreWrittenOnceEveryTime() {
         assertThat(choice.isSmall(1, 2 * 64 * KIB, false)).isTrue();
         assertThat(choice.isSmall(1, 2 * 64 * KIB, true)).isFalse();
         assertThat(choice.isSmall(1, 2 * 64 * KIB, true)).isFalse();
@@ -29,7 +29,7 @@ class JournalPolicyTest {
     }
 
     @Test
-    void whatHasGatheredDuringALargeRoundDoesNotKeepTheNextOnesLarge() {
+    void whatHasGatheredDuringALargeGroupCommitDoesNotKeepTheNextOnesLarge() {
         assertThat(choice.isSmall(1, 400 * KIB, false)).isFalse();
         assertThat(choice.isSmall(1, 400 * KIB, false)).isTrue();
     }

@@ -16,7 +16,7 @@ class SyncfsPolicyTest {
     }
 
     @Test
-    void leavesTheFileSystemAloneForSomeRoundsWhenItHadToWaitForOthers() {
+    void leavesTheFileSystemAloneForSomeGroupCommitsWhenItHadToWaitForOthers() {
         // When
         choice.onTogether(10, 4096, 900 * MS);
 
@@ -36,7 +36,7 @@ class SyncfsPolicyTest {
     }
 
     @Test
-    void blamesNobodyForWhatTheRoundItselfExplains() {
+    void blamesNobodyForWhatTheGroupCommitItselfExplains() {
         // When
         choice.onTogether(10, 100_000_000, 900 * MS); // 100 MB of its own.
         choice.onTogether(10_000, 4096, 900 * MS); // Many files.

@@ -63,7 +63,7 @@ class LostReplicaReportTest {
     }
 
     @Test
-    void whatIsReportedLeavesTheInSyncSet() {
+    void whatIsReportedLeavesTheIsr() {
         // When
         new LostReplicaReport(1, () -> 7, controller).lost(replicas(TOPIC, 1)).join();
 
@@ -76,7 +76,7 @@ class LostReplicaReportTest {
     }
 
     @Test
-    void whatIsGoneNeedsNoTellingAndARefusalIsOne() {
+    void whatIsGoneNeedsNoTellingAndARejectionIsOne() {
         // Then
         new LostReplicaReport(1, () -> 7, controller)
                 .lost(replicas(Uuid.randomUuid(), 0))

@@ -250,7 +250,7 @@ class LostReplicasTest {
     }
 
     @Test
-    void aLostReplicaThatDoesNotCountBeginsAnewAtOnce() throws Exception {
+    void aLostReplicaThatDoesNotCountRestartsAtOnce() throws Exception {
         // Given
         tenRecords(List.of(SELF, 2));
         assign(List.of(SELF, 2), List.of(2), 2);
@@ -308,7 +308,7 @@ class LostReplicasTest {
     }
 
     @Test
-    void aReplicaWhoseDirectoryGoesWhileTheNodeRunsIsGivenUp() throws Exception {
+    void aReplicaWhoseDirectoryGoesWhileTheNodeRunsGoesOffline() throws Exception {
         // Given
         tenRecords(List.of(SELF, 2));
         assign(List.of(SELF, 2), List.of(SELF, 2), SELF);
@@ -343,7 +343,7 @@ class LostReplicasTest {
         assertThat(end(FIRST)).isEqualTo(10);
     }
 
-    /// The disk refuses to open the partition's only segment until [#readable].
+    /// The disk rejects to open the partition's only segment until [#readable].
     private void unreadable(TopicIdPartition id) throws IOException {
         Files.move(segment(id), directory(id).resolve("kept"));
         Files.createDirectory(segment(id));
@@ -359,7 +359,7 @@ class LostReplicasTest {
     }
 
     @Test
-    void aReplicaThatCanNotBeReadLeavesTheInSyncSetAndComesBackWithWhatItHas() throws Exception {
+    void aReplicaThatCanNotBeReadLeavesTheIsrAndComesBackWithWhatItHas() throws Exception {
         // Given
         tenRecords(List.of(SELF, 2));
         assign(List.of(SELF, 2), List.of(SELF, 2), SELF);

@@ -26,8 +26,8 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// Connections between the nodes of a test. What passes is turned into the protocol's bytes and back; answers leave in
-/// the order of the requests; the memory of an answer is overwritten when it is given back.
+/// Connections between the nodes of a test. What passes is turned into the protocol's bytes and back; responses
+/// leave in the order of the requests; the memory of a response is overwritten when it is given back.
 final class InMemoryNetwork {
     private record Link(int from, int to) {}
 
@@ -48,7 +48,7 @@ final class InMemoryNetwork {
         handlers.put(node, handler);
     }
 
-    /// Ends what is under way to and from `node`, and refuses what comes until it is [#heal]ed.
+    /// Ends what is under way to and from `node`, and rejects what comes until it is [#heal]ed.
     void cutOff(int node) {
         cutOff.add(node);
         links.forEach((link, wire) -> {

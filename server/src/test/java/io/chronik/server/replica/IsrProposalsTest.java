@@ -98,7 +98,7 @@ class IsrProposalsTest {
     }
 
     @Test
-    void whatIsProposedAtOneTimeGoesInOneRequestAndTheNextWaitsForTheAnswer() {
+    void whatIsProposedAtOneTimeGoesInOneRequestAndTheNextWaitsForTheResponse() {
         // Given
         expanding(0);
         expanding(1);
@@ -126,7 +126,7 @@ class IsrProposalsTest {
     }
 
     @Test
-    void whatIsRefusedForItsMembersIsOver() {
+    void whatIsRejectedForItsMembersIsOver() {
         // Given
         Partition partition = expanding(0);
         node.time.advance(2);
@@ -207,7 +207,7 @@ class IsrProposalsTest {
     }
 
     @Test
-    void whatIsRefusedForItsEpochsMayHaveBeenCommittedBefore() {
+    void whatIsRejectedForItsEpochsMayHaveBeenCommittedBefore() {
         // Given
         Partition partition = expanding(0);
         node.time.advance(2);

@@ -191,7 +191,7 @@ class ReplicaFetcherTest {
     }
 
     @Test
-    void afterALostConnectionEverythingUnansweredIsAskedAgain() {
+    void afterALostConnectionEverythingPendingIsAskedAgain() {
         // Given
         asking(0);
         asking(1);
@@ -210,7 +210,7 @@ class ReplicaFetcherTest {
     }
 
     @Test
-    void anAnswerOfALostSessionIsDroppedAndItsFrameGivenBack() {
+    void aResponseOfALostSessionIsDroppedAndItsFrameGivenBack() {
         // Given
         Partition partition = asking(0);
         leader.answer(0, empty());
@@ -226,7 +226,7 @@ class ReplicaFetcherTest {
     }
 
     @Test
-    void aRefusedSessionIsOpenedAnew() {
+    void aRejectedSessionIsReopened() {
         // Given
         asking(0);
         leader.answer(0, empty());
@@ -258,7 +258,7 @@ class ReplicaFetcherTest {
     }
 
     @Test
-    void anAnswerBelongsToWhatTheLeaderHadHeardWhenItMadeIt() {
+    void aResponseBelongsToWhatTheLeaderHadHeardWhenItMadeIt() {
         // Given
         PendingFetches fetches = new PendingFetches();
         Partition partition = node.follower(0, 1);

@@ -305,7 +305,7 @@ class ReplicaSessionTest {
     }
 
     @Test
-    void aRequestOutOfOrderIsRefused() {
+    void aRequestOutOfOrderIsRejected() {
         // Given
         node.leader(0, 1);
         openSession(at(0, 0));
@@ -338,11 +338,11 @@ class ReplicaSessionTest {
     }
 
     @Test
-    void whatWasFoundForAnEarlierQuestionIsNoAnswerToTheNext() {
+    void whatWasFoundForAnEarlierFetchIsNoResponseToTheNext() {
         // Given
         Partition partition = node.leader(0, 2);
         node.laneOf(0).hold();
-        openSession(at(0, 1, 0, -1, 0)); // Of an old leader epoch; found only after the answer has left.
+        openSession(at(0, 1, 0, -1, 0)); // Of an old leader epoch; found only after the response has left.
         node.laneOf(0).goOn();
 
         // When
@@ -444,7 +444,7 @@ class ReplicaSessionTest {
     }
 
     @Test
-    void oneAnswerTakesNoMoreThanOnePartitionBeyondTheThrottle() {
+    void oneResponseTakesNoMoreThanOnePartitionBeyondTheThrottle() {
         // Given
         String large = "x".repeat(100_000);
         for (int i = 0; i < 3; i++) {

@@ -69,7 +69,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aDeposedLeaderCutsWhatTheNewOneDoesNotHave() throws Exception {
+    void aDeposedLeaderTruncatesWhatTheNewOneDoesNotHave() throws Exception {
         // Given
         cluster.create(0, 2);
         allCommitted(List.of(cluster.append(1, 0, Acks.ALL, "kept")));
@@ -89,7 +89,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aFollowerThatIsCutOffLeavesTheInSyncSetAndComesBack() throws Exception {
+    void aFollowerThatIsCutOffLeavesTheIsrAndComesBack() throws Exception {
         // Given
         cluster.create(0, 2);
         allCommitted(List.of(cluster.append(1, 0, Acks.ALL, "first")));

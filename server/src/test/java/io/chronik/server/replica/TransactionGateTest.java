@@ -108,7 +108,7 @@ class TransactionGateTest {
     }
 
     @Test
-    void aRefusalIsForAllThatWait() {
+    void aRejectionIsForAllThatWait() {
         // Given
         write(WRITER, 0);
         write(WRITER, 1);
@@ -151,9 +151,9 @@ class TransactionGateTest {
         assertThat(endOffset()).isZero();
     }
 
-    /// The answer may be about the transaction that has ended.
+    /// The response may be about the transaction that has ended.
     @Test
-    void anEndBeforeTheAnswerMakesItAskAgain() {
+    void anEndBeforeTheResponseMakesItAskAgain() {
         // Given
         write(WRITER, 0);
         end(new EndMarker(WRITER.producerId(), (short) (WRITER.epoch() + 1), 1, true));
