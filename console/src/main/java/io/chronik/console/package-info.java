@@ -2,7 +2,7 @@
 ///
 /// The console is a Kafka client inside the node. It shares the `admin` module with the command line and acts in the
 /// name of its user, so the cluster's ACLs, quotas and audit log apply (ADR 0057). The JavaScript sources are this
-/// module's resources; [Assets] serves them. Start reading at [Console].
+/// module's resources; [Assets] serves them. Start reading at [ConsoleFeature].
 @NullMarked
 package io.chronik.console;
 
