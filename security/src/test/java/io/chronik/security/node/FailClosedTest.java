@@ -1,0 +1,80 @@
+package io.chronik.security.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.server.Node;
+import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.config.NodeConfig;
+import io.chronik.server.config.loader.NodeConfigLoader;
+import io.chronik.server.config.loader.StartFlags;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.feature.Feature;
+import io.chronik.server.feature.Features;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.feature.SecurityProvider;
+import io.chronik.server.security.NodeSecurity;
+import io.chronik.server.startup.StartFailure;
+import io.chronik.server.tls.NodeTls;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A node whose security feature is missing or fails never serves clients.
+@Timeout(120)
+class FailClosedTest {
+    private final AtomicBoolean servedClients = new AtomicBoolean();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aNodeWithoutTheSecurityFeatureDoesNotStartAndWritesNothing() {
+        assertThatThrownBy(() -> start(List.of()))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContaining("exactly one security provider");
+
+        assertThat(servedClients).isFalse();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aNodeWhoseSecurityFeatureFailsDoesNotOpenItsClientListeners() {
+        SecurityProvider failing = new SecurityProvider() {
+            @Override
+            public String name() {
+                return "security";
+            }
+
+            @Override
+            public NodeSecurity enforce(
+                    NodeContext node, MetadataService metadata, NodeTls tls, AuthorizationTable table) {
+                throw new IllegalStateException("no authorizer");
+            }
+        };
+
+        assertThatThrownBy(() -> start(List.of(failing))).hasStackTraceContaining("no authorizer");
+
+        assertThat(servedClients).isFalse();
+    }
+
+    private void start(List<Feature> features) {
+        List<String> settings = List.of(
+                "log.dirs=" + directory,
+                "listeners=PLAINTEXT://127.0.0.1:0",
+                "chronik.internal.listener=127.0.0.1:0",
+                "chronik.http.listener=off");
+        NodeConfig config =
+                new NodeConfigLoader(new KafkaConfigCatalog()).load(null, Map.of(), settings, StartFlags.NONE);
+        Node.start(config, Features.of(features), _ -> {}, handler -> {
+                    servedClients.set(true);
+                    return handler;
+                })
+                .close();
+    }
+}
