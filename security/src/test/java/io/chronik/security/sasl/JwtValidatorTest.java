@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.security.sasl.JwtValidator.ValidToken;
 import io.chronik.server.config.sasl.SaslConfig.Bearer;
-import io.chronik.server.security.Spoilt;
+import io.chronik.server.security.Corruption;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -295,10 +295,10 @@ class JwtValidatorTest {
     void whateverTheTokenIsItGetsAnAnswer() {
         JwtValidator tokens = tokens(new Keys(ISSUER));
         byte[] token = ISSUER.token(CLAIMS).getBytes(StandardCharsets.US_ASCII);
-        for (long seed = 0; seed < Spoilt.count(3_000); seed++) {
-            String spoilt = new String(Spoilt.of(token, new Random(seed)), StandardCharsets.ISO_8859_1);
-            assertThatThrownBy(() -> tokens.validate(spoilt, NOW_MS))
-                    .as("seed " + seed + ": " + spoilt)
+        for (long seed = 0; seed < Corruption.count(3_000); seed++) {
+            String corrupted = new String(Corruption.of(token, new Random(seed)), StandardCharsets.ISO_8859_1);
+            assertThatThrownBy(() -> tokens.validate(corrupted, NOW_MS))
+                    .as("seed " + seed + ": " + corrupted)
                     .isInstanceOf(InvalidTokenException.class);
         }
     }

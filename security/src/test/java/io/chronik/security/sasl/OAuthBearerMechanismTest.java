@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.chronik.server.config.sasl.SaslConfig.Bearer;
-import io.chronik.server.security.Spoilt;
+import io.chronik.server.security.Corruption;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -70,9 +70,9 @@ class OAuthBearerMechanismTest {
     @Test
     void everyCorruptMessageGetsAResponse() {
         byte[] right = message(ISSUER.token(CLAIMS));
-        for (long seed = 0; seed < Spoilt.count(1_000); seed++) {
-            byte[] spoilt = Spoilt.of(right, new Random(seed));
-            SaslStep step = begin().next(spoilt);
+        for (long seed = 0; seed < Corruption.count(1_000); seed++) {
+            byte[] corrupted = Corruption.of(right, new Random(seed));
+            SaslStep step = begin().next(corrupted);
             if (step
                     instanceof
                     SaslStep.Accepted(AuthenticatedUser user, byte[] _)) // What is around the token may change.

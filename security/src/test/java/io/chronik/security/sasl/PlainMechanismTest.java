@@ -2,7 +2,7 @@ package io.chronik.security.sasl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.server.security.Spoilt;
+import io.chronik.server.security.Corruption;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Random;
@@ -118,8 +118,8 @@ class PlainMechanismTest {
     @Test
     void everyCorruptMessageGetsAResponse() {
         byte[] right = "\0admin\0of file".getBytes(StandardCharsets.UTF_8);
-        for (long seed = 0; seed < Spoilt.count(300); seed++) {
-            SaslStep step = plain.begin().next(Spoilt.of(right, new Random(seed)));
+        for (long seed = 0; seed < Corruption.count(300); seed++) {
+            SaslStep step = plain.begin().next(Corruption.of(right, new Random(seed)));
             assertThat(step).as("seed " + seed).isInstanceOf(SaslStep.Rejected.class);
         }
     }

@@ -3,7 +3,7 @@ package io.chronik.security.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.security.sasl.CredentialStore.Token;
-import io.chronik.server.security.Spoilt;
+import io.chronik.server.security.Corruption;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import javax.security.sasl.SaslException;
@@ -206,16 +206,16 @@ class ScramSaslMechanismTest {
     @Test
     void everyCorruptMessageGetsAResponse() throws SaslException {
         credentials.add(SHA_256, "alice", "secret");
-        for (long seed = 0; seed < Spoilt.count(400); seed++) {
+        for (long seed = 0; seed < Corruption.count(400); seed++) {
             Random random = new Random(seed);
             SaslExchange exchange = begin(SHA_256);
             ScramSaslClient client = ScramClient.client(SHA_256, "alice", "secret", random.nextBoolean());
             byte[] hello = client.evaluateChallenge(new byte[0]);
             boolean spoiltFirst = random.nextBoolean();
-            SaslStep step = exchange.next(spoiltFirst ? Spoilt.of(hello, random) : hello);
+            SaslStep step = exchange.next(spoiltFirst ? Corruption.of(hello, random) : hello);
             if (step instanceof SaslStep.Challenge(byte[] message) && !spoiltFirst)
-                step = exchange.next(Spoilt.of(client.evaluateChallenge(message), random));
-            else if (step instanceof SaslStep.Challenge) step = exchange.next(Spoilt.of(hello, random));
+                step = exchange.next(Corruption.of(client.evaluateChallenge(message), random));
+            else if (step instanceof SaslStep.Challenge) step = exchange.next(Corruption.of(hello, random));
             assertThat(step).as("seed " + seed).isInstanceOf(SaslStep.Rejected.class);
             assertThat(exchange.next(hello)).as("seed " + seed).isInstanceOf(SaslStep.Rejected.class);
         }

@@ -3,7 +3,7 @@ package io.chronik.server.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.server.security.Spoilt;
+import io.chronik.server.security.Corruption;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.PrivateKey;
@@ -134,9 +134,9 @@ class PemTest {
                 traditional(key, null),
                 traditional(key, "AES-128-CBC"))) {
             byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-            for (long seed = 0; seed < Spoilt.count(100); seed++) {
-                String spoilt = new String(Spoilt.of(bytes, new Random(seed)), StandardCharsets.ISO_8859_1);
-                refused += refusals(spoilt, seed);
+            for (long seed = 0; seed < Corruption.count(100); seed++) {
+                String corrupted = new String(Corruption.of(bytes, new Random(seed)), StandardCharsets.ISO_8859_1);
+                refused += refusals(corrupted, seed);
             }
         }
         assertThat(refused).isGreaterThan(100);

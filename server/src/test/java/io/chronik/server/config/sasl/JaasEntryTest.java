@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.server.config.sasl.JaasEntry.Malformed;
-import io.chronik.server.security.Spoilt;
+import io.chronik.server.security.Corruption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +79,7 @@ class JaasEntryTest {
     @Test
     void readsWhatKafkaReads() {
         int taken = 0;
-        for (long seed = 0; seed < Spoilt.count(20_000); seed++) {
+        for (long seed = 0; seed < Corruption.count(20_000); seed++) {
             String text = text(new Random(seed));
             Optional<JaasEntry> kafkas = kafkas(text);
             assertThat(ours(text)).as("seed " + seed + ": " + text).isEqualTo(kafkas);

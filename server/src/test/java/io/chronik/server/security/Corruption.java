@@ -3,22 +3,22 @@ package io.chronik.server.security;
 import java.util.Arrays;
 import java.util.Random;
 
-/// Messages and files as something broken has written them.
-public final class Spoilt {
-    private static final long SCALE = Long.getLong("spoilt.scale", 1);
+/// Corrupts messages and files at random, for tests of parsers.
+public final class Corruption {
+    private static final long SCALE = Long.getLong("corruption.scale", 1);
 
-    private Spoilt() {}
+    private Corruption() {}
 
-    /// How many a test tries: `few`, and `-Dspoilt.scale=1000` times as many by hand.
+    /// How many cases a test tries: `few`, multiplied by `-Dcorruption.scale` for a longer run by hand.
     public static long count(int few) {
         return few * SCALE;
     }
 
-    /// Never `message` itself.
+    /// The result always differs from `message`.
     public static byte[] of(byte[] message, Random random) {
-        byte[] spoilt = message.clone();
-        while (Arrays.equals(spoilt, message)) {
-            spoilt = switch (random.nextInt(4)) {
+        byte[] corrupted = message.clone();
+        while (Arrays.equals(corrupted, message)) {
+            corrupted = switch (random.nextInt(4)) {
                 case 0 -> Arrays.copyOf(message, random.nextInt(message.length + 1));
                 case 1 -> {
                     byte[] longer = Arrays.copyOf(message, message.length + 1 + random.nextInt(20_000));
@@ -38,6 +38,6 @@ public final class Spoilt {
                 }
             };
         }
-        return spoilt;
+        return corrupted;
     }
 }
