@@ -35,10 +35,12 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.EpochEndOffset;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DeleteRecordsResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
@@ -76,18 +78,20 @@ final class RecordAuthorization {
                         (topic, request) -> request.checkTopic(
                                 WRITE, request.version() >= FIRST_PRODUCE_BY_ID, topic.name(), topic.topicId()),
                         false,
-                        (response, rejections) -> rejections.forEach(rejection -> response.responses()
-                                .add(new TopicProduceResponse()
-                                        .setName(rejection.part().name())
-                                        .setTopicId(rejection.part().topicId())
-                                        .setPartitionResponses(rejection.part().partitionData().stream()
-                                                .map(partition -> new PartitionProduceResponse()
-                                                        .setIndex(partition.index())
-                                                        .setErrorCode(rejection
-                                                                .error()
-                                                                .code())
-                                                        .setBaseOffset(ProduceResponse.INVALID_OFFSET))
-                                                .toList())))));
+                        (response, rejections) -> toResponses(rejections, RecordAuthorization::rejectedProduce)
+                                .forEach(response.responses()::add)));
+    }
+
+    private static TopicProduceResponse rejectedProduce(TopicProduceData topic, Errors error) {
+        return new TopicProduceResponse()
+                .setName(topic.name())
+                .setTopicId(topic.topicId())
+                .setPartitionResponses(topic.partitionData().stream()
+                        .map(partition -> new PartitionProduceResponse()
+                                .setIndex(partition.index())
+                                .setErrorCode(error.code())
+                                .setBaseOffset(ProduceResponse.INVALID_OFFSET))
+                        .toList());
     }
 
     /// A fetch session reads topics that the request does not name, so the fetch handler itself authorizes each
@@ -107,15 +111,17 @@ final class RecordAuthorization {
                         (ListOffsetsResponseData response, List<Rejected<ListOffsetsTopic>> rejections) ->
                                 response.setTopics(concat(
                                         response.topics(),
-                                        toResponses(
-                                                rejections,
-                                                (topic, error) -> new ListOffsetsTopicResponse()
-                                                        .setName(topic.name())
-                                                        .setPartitions(topic.partitions().stream()
-                                                                .map(partition -> new ListOffsetsPartitionResponse()
-                                                                        .setPartitionIndex(partition.partitionIndex())
-                                                                        .setErrorCode(error.code()))
-                                                                .toList()))))));
+                                        toResponses(rejections, RecordAuthorization::rejectedListOffsets)))));
+    }
+
+    private static ListOffsetsTopicResponse rejectedListOffsets(ListOffsetsTopic topic, Errors error) {
+        return new ListOffsetsTopicResponse()
+                .setName(topic.name())
+                .setPartitions(topic.partitions().stream()
+                        .map(partition -> new ListOffsetsPartitionResponse()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setErrorCode(error.code()))
+                        .toList());
     }
 
     private static ApiAuthorization<?, ?> offsetForLeaderEpoch() {
@@ -127,15 +133,17 @@ final class RecordAuthorization {
                         OffsetForLeaderTopic::topic,
                         (OffsetForLeaderEpochResponseData response, List<Rejected<OffsetForLeaderTopic>> rejections) ->
                                 response.topics()
-                                        .addAll(toResponses(
-                                                rejections,
-                                                (topic, error) -> new OffsetForLeaderTopicResult()
-                                                        .setTopic(topic.topic())
-                                                        .setPartitions(topic.partitions().stream()
-                                                                .map(partition -> new EpochEndOffset()
-                                                                        .setPartition(partition.partition())
-                                                                        .setErrorCode(error.code()))
-                                                                .toList())))));
+                                        .addAll(toResponses(rejections, RecordAuthorization::rejectedEpochLookup))));
+    }
+
+    private static OffsetForLeaderTopicResult rejectedEpochLookup(OffsetForLeaderTopic topic, Errors error) {
+        return new OffsetForLeaderTopicResult()
+                .setTopic(topic.topic())
+                .setPartitions(topic.partitions().stream()
+                        .map(partition -> new EpochEndOffset()
+                                .setPartition(partition.partition())
+                                .setErrorCode(error.code()))
+                        .toList());
     }
 
     private static ApiAuthorization<?, ?> deleteRecords() {
@@ -148,22 +156,18 @@ final class RecordAuthorization {
                         DeleteRecordsTopic::name,
                         (DeleteRecordsResponseData response, List<Rejected<DeleteRecordsTopic>> rejections) ->
                                 response.topics()
-                                        .addAll(toResponses(
-                                                rejections,
-                                                (topic, error) -> new DeleteRecordsTopicResult()
-                                                        .setName(topic.name())
-                                                        .setPartitions(new DeleteRecordsPartitionResultCollection(
-                                                                topic.partitions().stream()
-                                                                        .map(partition ->
-                                                                                new DeleteRecordsPartitionResult()
-                                                                                        .setPartitionIndex(
-                                                                                                partition
-                                                                                                        .partitionIndex())
-                                                                                        .setLowWatermark(
-                                                                                                DeleteRecordsResponse
-                                                                                                        .INVALID_LOW_WATERMARK)
-                                                                                        .setErrorCode(error.code()))
-                                                                        .iterator()))))));
+                                        .addAll(toResponses(rejections, RecordAuthorization::rejectedDeletion))));
+    }
+
+    private static DeleteRecordsTopicResult rejectedDeletion(DeleteRecordsTopic topic, Errors error) {
+        return new DeleteRecordsTopicResult()
+                .setName(topic.name())
+                .setPartitions(new DeleteRecordsPartitionResultCollection(topic.partitions().stream()
+                        .map(partition -> new DeleteRecordsPartitionResult()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setLowWatermark(DeleteRecordsResponse.INVALID_LOW_WATERMARK)
+                                .setErrorCode(error.code()))
+                        .iterator()));
     }
 
     private static ApiAuthorization<?, ?> producers() {
@@ -176,15 +180,17 @@ final class RecordAuthorization {
                         (DescribeProducersResponseData response, List<Rejected<TopicRequest>> rejections) ->
                                 response.setTopics(concat(
                                         response.topics(),
-                                        toResponses(
-                                                rejections,
-                                                (topic, error) -> new TopicResponse()
-                                                        .setName(topic.name())
-                                                        .setPartitions(topic.partitionIndexes().stream()
-                                                                .map(partition -> new PartitionResponse()
-                                                                        .setPartitionIndex(partition)
-                                                                        .setErrorCode(error.code())
-                                                                        .setErrorMessage(error.message()))
-                                                                .toList()))))));
+                                        toResponses(rejections, RecordAuthorization::rejectedProducers)))));
+    }
+
+    private static TopicResponse rejectedProducers(TopicRequest topic, Errors error) {
+        return new TopicResponse()
+                .setName(topic.name())
+                .setPartitions(topic.partitionIndexes().stream()
+                        .map(partition -> new PartitionResponse()
+                                .setPartitionIndex(partition)
+                                .setErrorCode(error.code())
+                                .setErrorMessage(error.message()))
+                        .toList());
     }
 }

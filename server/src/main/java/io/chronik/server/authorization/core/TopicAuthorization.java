@@ -56,16 +56,7 @@ final class TopicAuthorization {
                 PermissionCheck.eachPart(
                         List.of(CREATE),
                         CreateTopicsRequestData::topics,
-                        (topic, request) ->
-                                // The controller rejects both cases for every client.
-                                topic.name().equals(Topic.CLUSTER_METADATA_TOPIC_NAME)
-                                                || request.data()
-                                                                .topics()
-                                                                .findAll(topic.name())
-                                                                .size()
-                                                        > 1
-                                        ? null
-                                        : CREATE.on(topic.name()),
+                        (topic, request) -> isInvalid(topic.name(), request.data()) ? null : CREATE.on(topic.name()),
                         false,
                         (response, rejections) -> response.topics()
                                 .addAll(toResponses(
@@ -84,6 +75,12 @@ final class TopicAuthorization {
                                                 .setNumPartitions(-1)
                                                 .setReplicationFactor((short) -1)
                                                 .setConfigs(List.of())))));
+    }
+
+    /// The controller rejects a reserved or duplicate name for every client.
+    private static boolean isInvalid(String topic, CreateTopicsRequestData request) {
+        return topic.equals(Topic.CLUSTER_METADATA_TOPIC_NAME)
+                || request.topics().findAll(topic).size() > 1;
     }
 
     /// Without DESCRIBE, a client learns neither whether a name exists nor which name belongs to an id.
