@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One kind of coordinator on this node: it answers for what is in the partitions of its internal topic that the node
-/// leads. There are [CoordinatorShards] while that topic exists, whose partition count they must know:
+/// One kind of coordinator on this node. It serves the state in those partitions of its internal topic that the
+/// node leads. Its [CoordinatorShards] exist while the topic does, because they must know the partition count:
 ///
 ///     waiting --topic appears--> running --topic is deleted--> waiting        any --close--> closed
 ///
-/// Nothing is built, and no thread runs, while the topic does not exist. From then on the node tells of elections and
-/// images. All methods may be called from any thread, and none of them blocks, except [#close()].
+/// Nothing is built and no thread runs while the topic does not exist. The node reports elections and metadata
+/// images. Any thread may call any method, and only [#close()] blocks.
 ///
-/// Shards that end are not named any more before they are shut down, so that nobody tells them of an election then.
-/// Images are worked out on a thread of their own, because shards may block there. Elections may come before the image
-/// that they belong to, and are kept for it.
+/// Shards are unpublished before they are shut down, so that no election reaches them afterwards. Images are
+/// applied on a separate thread, because shards may block on them. An election can arrive before the image that
+/// contains its topic, and is kept until then.
 public final class Coordinator<S extends CoordinatorShards> implements ElectionListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
     private static final long CLOSE_TIMEOUT_S = 10;
@@ -40,7 +40,7 @@ public final class Coordinator<S extends CoordinatorShards> implements ElectionL
     /// Null while the topic does not exist. Written by the images' thread alone, under the lock.
     private volatile @Nullable RunningCoordinator<S> running;
 
-    /// The one before, which may still be shutting down.
+    /// The shards of a deleted topic, which may still be shutting down.
     private volatile @Nullable RunningCoordinator<S> ending;
 
     // Guarded by this.
@@ -62,9 +62,9 @@ public final class Coordinator<S extends CoordinatorShards> implements ElectionL
         return topic;
     }
 
-    // ---- What the node tells ----
+    // ---- Events from the node ----
 
-    /// The cluster's metadata changed. Cheap: the change is worked out later.
+    /// Cheap: the change is applied later, on the image thread.
     public void onImage(ImageDelta delta) {
         if (running == null && topicIn(delta.after()).isEmpty()) images.skipTo(delta.after());
         else images.add(delta);
@@ -80,8 +80,8 @@ public final class Coordinator<S extends CoordinatorShards> implements ElectionL
         if (now.isOf(topicId)) now.load(partition, leaderEpoch);
     }
 
-    /// What is in the partition is dropped; who waits is answered NOT_COORDINATOR. Late news of an epoch before the one
-    /// that it was elected in change nothing.
+    /// Unloads the partition; waiting requests fail with NOT_COORDINATOR. A late resignation from an epoch before
+    /// the current election is ignored.
     @Override
     public synchronized void onResignation(int partition, OptionalInt leaderEpoch) {
         Election elected = elections.get(partition);
@@ -109,14 +109,14 @@ public final class Coordinator<S extends CoordinatorShards> implements ElectionL
             if (!threads.images().awaitTermination(CLOSE_TIMEOUT_S, TimeUnit.SECONDS)) {
                 LOG.atWarn()
                         .addKeyValue("topic", topic.name())
-                        .log("Metadata was still being worked out when the coordinator closed");
+                        .log("Coordinator closed while it was still applying metadata");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    // ---- What is there ----
+    // ---- State ----
 
     /// Throws `CoordinatorNotAvailableException` while the topic does not exist.
     public S shards() {
@@ -192,7 +192,7 @@ public final class Coordinator<S extends CoordinatorShards> implements ElectionL
             ending = outdated;
         }
         outdated.end(this::execute);
-        LOG.atInfo().addKeyValue("topic", topic.name()).log("Coordinator is down: its topic was deleted");
+        LOG.atInfo().addKeyValue("topic", topic.name()).log("Coordinator stopped because its topic was deleted");
     }
 
     private void start(TopicImage created, ClusterImage image) {
@@ -208,7 +208,7 @@ public final class Coordinator<S extends CoordinatorShards> implements ElectionL
             LOG.atError()
                     .addKeyValue("topic", topic.name())
                     .setCause(e)
-                    .log("Coordinator did not start; it is tried again with the next change");
+                    .log("Coordinator failed to start; retrying at the next metadata change");
         }
     }
 

@@ -3,10 +3,10 @@ package io.chronik.coordinators;
 import io.chronik.metadata.ClusterImage;
 import java.util.concurrent.CompletableFuture;
 
-/// The state machines of a coordinator, one for each partition of its topic that this node leads. They live as long as
-/// the topic, and the next one gets others.
+/// The state machines of a coordinator, one for each partition of its topic that this node leads. They live as long
+/// as the topic; a topic that is created again gets new ones.
 ///
-/// What they are told happens later, for each partition in the order in which it was told.
+/// Calls take effect asynchronously, and in order for each partition.
 public interface CoordinatorShards {
     /// Reads `partition` into memory, through the loader of their [ShardPorts]. When this throws, it is asked again.
     void load(int partition, int leaderEpoch);

@@ -10,9 +10,11 @@ import org.apache.kafka.server.util.timer.SystemTimer;
 import org.apache.kafka.server.util.timer.SystemTimerReaper;
 import org.apache.kafka.server.util.timer.Timer;
 
-/// The clock and the threads of a coordinator. The [CoordinatorShards] of each topic get a timer and a thread for loads
-/// of their own, and end them. `images` is where images are worked out, and is shut down at the end; what partitions
-/// were told before may take `patienceMs` then: 0 where that needs the thread that closes.
+/// The clock and threads of a coordinator. The [CoordinatorShards] of each topic get their own timer and loader
+/// thread, and close them.
+///
+/// @param images applies metadata images; shut down when the coordinator closes
+/// @param patienceMs how long closing waits for queued partition events; 0 if they run on the closing thread
 public record CoordinatorThreads(
         Time time, Supplier<Timer> timers, Supplier<ExecutorService> loads, ExecutorService images, long patienceMs) {
     static final long PATIENCE_MS = 1_000;

@@ -3,8 +3,8 @@ package io.chronik.coordinators;
 import java.util.OptionalInt;
 import org.apache.kafka.common.Uuid;
 
-/// Hears which partitions of an internal topic this node leads. Any thread; never throws, as it is told on the
-/// partition's lane.
+/// Learns which partitions of an internal topic this node leads. It is called on the partition's lane, so it must
+/// not throw.
 public interface ElectionListener {
     /// This node leads `partition` of the topic with that id from `leaderEpoch` on, and the [CoordinatorLog] serves it
     /// already.

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster's images for a follower that may block: it gets them on a thread of its own, and those that come
-/// meanwhile as one. But no topic comes and goes unseen, as a coordinator forgets only what belongs to one that it has
-/// seen.
+/// Delivers metadata images, on a separate thread, to a consumer that may block. Images that arrive meanwhile are
+/// coalesced, except that a topic is never created and deleted unseen: a coordinator only cleans up after topics
+/// that it has seen.
 final class ImageFeed {
     private final Consumer<ClusterImage> follower;
     private final Executor thread;

@@ -2,10 +2,10 @@ package io.chronik.coordinators;
 
 import java.util.Map;
 
-/// The topic in which a coordinator keeps its state, and how it is created.
+/// The topic in which a coordinator stores its state, and the settings that it is created with.
 ///
-/// @param level that the cluster has to be at ([MetadataVersions][io.chronik.metadata.MetadataVersions]) before it
-/// serves
+/// @param level the [metadata version][io.chronik.metadata.MetadataVersions] that the cluster needs before the
+///     coordinator serves requests
 public record InternalTopic(
         String name, int partitionCount, short replicationFactor, Map<String, String> configs, short level) {
     public InternalTopic {

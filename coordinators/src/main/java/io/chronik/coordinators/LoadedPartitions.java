@@ -14,16 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Which partitions of an internal topic are in memory here, which are being loaded, and who waits for one. Any thread.
+/// Tracks which partitions of an internal topic are loaded or loading, and who waits for them. Any thread.
 ///
-/// Kafka's runtime takes whatever load of a partition ends for the one that it waits for. When this node leads, leads
-/// no more and leads again while the log is read, that is the first one's, and the partition is served before it is
-/// read.
-/// So each load has a ticket, and who ends one that was given up since is not heard. The events of a partition run in
-/// the order in which they were given: what gives one, and what ends a load, does so in here.
+/// Kafka's runtime assumes that any completed load is the one that it is waiting for. If this node loses and
+/// regains leadership during a load, the stale load completes first, and the partition would be served before it
+/// has been read. So each load has a ticket, and the completion of an abandoned load is ignored. Loads are
+/// requested and completed under this object's lock, which keeps the events of a partition in order.
 ///
-/// The runtime drops a partition that failed to load, or that threw while it came up, and leaves it at that. Such a one
-/// is unloaded and loaded again after a while, for as long as this node leads it; the others don't notice.
+/// The runtime also drops a partition that fails to load or to activate, and does not retry. This class unloads
+/// such a partition and loads it again after a delay, for as long as this node leads it. Other partitions are not
+/// affected.
 final class LoadedPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(LoadedPartitions.class);
     static final long RELOAD_MS = 2_000;

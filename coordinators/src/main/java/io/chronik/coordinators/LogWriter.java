@@ -16,8 +16,8 @@ import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Kafka's writer port on a [CoordinatorLog]. It also learns which partitions are in memory, because the runtime
-/// watches the high watermark of exactly those.
+/// Implements Kafka's `PartitionWriter` on a [CoordinatorLog]. It also learns which partitions are loaded, because
+/// the runtime watches the high watermark of exactly those.
 final class LogWriter implements PartitionWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
 
@@ -99,7 +99,10 @@ final class LogWriter implements PartitionWriter {
             try {
                 listener.onHighWatermarkUpdated(partition, told);
             } catch (RuntimeException e) {
-                LOG.atDebug().addKeyValue("partition", partition).setCause(e).log("Nobody hears a high watermark");
+                LOG.atDebug()
+                        .addKeyValue("partition", partition)
+                        .setCause(e)
+                        .log("Ignored a high watermark after shutdown");
             }
         }
     }

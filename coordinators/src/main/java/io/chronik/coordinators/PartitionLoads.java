@@ -5,7 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// The loads of one partition: which one counts, and who waits for it. Not thread-safe.
+/// The loads of one partition: which one is current, and who waits for it. Not thread-safe.
 final class PartitionLoads {
     /// What the shards were asked for and have not begun yet, the oldest first.
     private final Queue<Load> asked = new ArrayDeque<>();

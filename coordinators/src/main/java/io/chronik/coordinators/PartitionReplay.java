@@ -18,16 +18,16 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.Deserializer;
 import org.jspecify.annotations.Nullable;
 
-/// Brings a partition's state into memory by replaying its log from start to end, committed or not: this node leads the
-/// partition, so what is at its end will be committed or the node stops leading.
+/// Loads a partition's state by replaying its log to the end, including uncommitted records. This node leads the
+/// partition, so those records will either be committed or the node will lose leadership.
 ///
-/// The state machine keeps a snapshot at every offset at which it may be read (the high watermark and later batch
-/// ends), and counts offsets along with the log. So it is told the exact high watermark, also where compaction
-/// left no batch that ends there, and the exact log end, also when the last batches are gone.
+/// The state machine keeps a snapshot for every offset at which it may be read (the high watermark and later batch
+/// ends), and tracks offsets along with the log. It is therefore given the exact high watermark, even if compaction
+/// left no batch that ends there, and the exact log end offset, even if the last batches are gone.
 ///
-/// A record that can't be read (unknown, of a newer version, damaged, or one that the state machine refuses) is left
-/// out: it would fail each load, and keep the whole partition away (ADR 0043). What fails otherwise fails the
-/// load, which [LoadedPartitions] tries again.
+/// An unreadable record (unknown, of a newer version, corrupt, or rejected by the state machine) is skipped.
+/// Otherwise it would fail every load and keep the whole partition unavailable (ADR 0043). Any other failure fails
+/// the load, which [LoadedPartitions] retries.
 final class PartitionReplay implements CoordinatorLoader<CoordinatorRecord> {
     /// Below the high watermark a commit now and then lets the state machine forget what it could go back to.
     private static final long COMMIT_INTERVAL_OFFSETS = 16_384;

@@ -10,12 +10,11 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.util.timer.Timer;
 
-/// A coordinator for one creation of its topic: when that is deleted it is over, and the next one gets a coordinator of
-/// its own. Any thread.
+/// The shards of one incarnation of an internal topic. They end when the topic is deleted. Any thread.
 ///
-/// The runtime throws when it is told something after its end, and whatever its state machines throw. Who tells it
-/// something is the lane of a partition or the follower of images, neither of which may fail over that. So nothing
-/// leaves here: what failed for a partition is tried again with that partition alone ([LoadedPartitions]).
+/// Kafka's runtime throws when it is called after its shutdown, and passes on what its state machines throw. The
+/// callers are partition lanes and the image thread, which must not fail. So no exception leaves this class, and a
+/// partition that failed is retried on its own ([LoadedPartitions]).
 final class RunningCoordinator<S extends CoordinatorShards> {
     private final Uuid topicId;
     private final int partitionCount;

@@ -9,8 +9,8 @@ import org.apache.kafka.coordinator.common.runtime.Deserializer;
 import org.apache.kafka.coordinator.common.runtime.PartitionWriter;
 import org.apache.kafka.server.util.timer.Timer;
 
-/// What the [CoordinatorShards] of one topic are put together on: the ports of Kafka's coordinator runtime. `timer` is
-/// theirs to close.
+/// The interfaces that Kafka's coordinator runtime needs, for the [CoordinatorShards] of one topic. The shards must
+/// close `timer`.
 public record ShardPorts(
         int partitionCount,
         Time time,

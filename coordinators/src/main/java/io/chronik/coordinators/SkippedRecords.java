@@ -4,7 +4,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What one load could not read and left out (ADR 0043): the first ones are logged one by one, all by their number.
+/// Counts the unreadable records that one load skipped (ADR 0043). It logs the first few, and the total at the end.
 final class SkippedRecords {
     private static final Logger LOG = LoggerFactory.getLogger(SkippedRecords.class);
     private static final int LOGGED_COUNT = 5;
@@ -22,7 +22,7 @@ final class SkippedRecords {
                 .addKeyValue("partition", partition)
                 .addKeyValue("offset", offset)
                 .addKeyValue("reason", why)
-                .log("A coordinator's record can't be read and is left out");
+                .log("Skipped an unreadable coordinator record");
     }
 
     void onLoaded() {
@@ -30,7 +30,7 @@ final class SkippedRecords {
         LOG.atError()
                 .addKeyValue("partition", partition)
                 .addKeyValue("count", count)
-                .log("A coordinator's partition was loaded without records that can't be read; what they changed is"
+                .log("Loaded a coordinator partition without its unreadable records; the changes in them are"
                         + " missing");
     }
 }

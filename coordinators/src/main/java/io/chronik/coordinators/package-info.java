@@ -1,10 +1,11 @@
-/// What every coordinator needs of its node: its state lives in the partitions of one internal topic, and in the memory
-/// of the nodes that lead these.
+/// The runtime of a coordinator: a replicated state machine whose state is stored in the partitions of one internal
+/// topic, and held in memory by the nodes that lead them.
 ///
-/// Start reading at [Coordinator][io.chronik.coordinators.Coordinator]. A coordinator is what is behind
-/// [CoordinatorShards][io.chronik.coordinators.CoordinatorShards]: state machines on Kafka's coordinator runtime, put
-/// together on [ShardPorts][io.chronik.coordinators.ShardPorts]. The node offers the port
-/// [CoordinatorLog][io.chronik.coordinators.CoordinatorLog]. Nothing here knows of groups.
+/// Start reading at [Coordinator][io.chronik.coordinators.Coordinator]. A feature implements
+/// [CoordinatorShards][io.chronik.coordinators.CoordinatorShards], usually with Kafka's coordinator runtime on
+/// [ShardPorts][io.chronik.coordinators.ShardPorts]. The server implements
+/// [CoordinatorLog][io.chronik.coordinators.CoordinatorLog]. This module knows nothing about groups or
+/// transactions.
 @NullMarked
 package io.chronik.coordinators;
 

@@ -28,8 +28,8 @@ import org.apache.kafka.common.requests.DescribeGroupsResponse;
 import org.apache.kafka.common.requests.ListGroupsRequest;
 import org.apache.kafka.common.requests.ListGroupsResponse;
 
-/// What administrators and UIs ask about groups: ListGroups, DescribeGroups, ConsumerGroupDescribe, DeleteGroups.
-/// Results come in the order in which the groups were asked for.
+/// Handles ListGroups, DescribeGroups, ConsumerGroupDescribe and DeleteGroups. Results are in the order of the
+/// request.
 record GroupAdminHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
     /// Without an authorizer everyone may do everything that exists for a group (KIP-430).
     private static final int ALL_OPERATIONS = 1 << AclOperation.READ.code()

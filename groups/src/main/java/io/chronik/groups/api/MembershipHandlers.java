@@ -20,8 +20,8 @@ import org.apache.kafka.common.requests.LeaveGroupResponse;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.requests.SyncGroupResponse;
 
-/// What members of a group say: JoinGroup, SyncGroup, Heartbeat and LeaveGroup of classic groups (KIP-62, static
-/// membership KIP-345), ConsumerGroupHeartbeat of consumer groups (KIP-848).
+/// Handles the requests of group members: JoinGroup, SyncGroup, Heartbeat and LeaveGroup for classic groups
+/// (KIP-62, KIP-345), and ConsumerGroupHeartbeat for consumer groups (KIP-848).
 record MembershipHandlers(CoordinatorTopic offsetsTopic, Groups groups) {
     void join(ClientRequest request) {
         CoordinatorRequest call = new CoordinatorRequest(request);

@@ -19,8 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.apache.kafka.common.requests.OffsetCommitResponse;
 
-/// OffsetCommit: partitions that do not exist are answered here, the others by the group. From version 10 on
-/// topics are named by id (KIP-848).
+/// Handles OffsetCommit. Unknown partitions are rejected here, and the rest goes to the coordinator. From version
+/// 10 on, topics are identified by id (KIP-848).
 record OffsetCommitHandler(CoordinatorTopic offsetsTopic, Groups groups, MetadataService metadata)
         implements ApiHandler {
     @Override

@@ -18,8 +18,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.OffsetDeleteRequest;
 import org.apache.kafka.common.requests.OffsetDeleteResponse;
 
-/// OffsetDelete: forgets committed offsets of partitions that exist and that no member is subscribed to. The group is
-/// asked in any case: its error (no such group, or one with members of another kind) stands before those of partitions.
+/// Handles OffsetDelete, which deletes the committed offsets of partitions that no member subscribes to. The
+/// coordinator is always called, because a group error takes precedence over partition errors.
 record OffsetDeleteHandler(CoordinatorTopic offsetsTopic, Groups groups, MetadataService metadata)
         implements ApiHandler {
     @Override

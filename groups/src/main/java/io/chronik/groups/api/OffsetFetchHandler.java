@@ -23,8 +23,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.OffsetFetchRequest;
 import org.apache.kafka.common.requests.OffsetFetchResponse;
 
-/// OffsetFetch: what groups have committed, several groups at a time from version 8 on, by topic id from version
-/// 10 on. A topic that does not exist has no committed offset, which is no error; an unknown id is one.
+/// Handles OffsetFetch: for several groups from version 8 on, and by topic id from version 10 on. An unknown topic
+/// name has no committed offset, which is not an error; an unknown topic id is one.
 record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, MetadataService metadata)
         implements ApiHandler {
     @Override

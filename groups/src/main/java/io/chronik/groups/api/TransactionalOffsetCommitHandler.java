@@ -21,8 +21,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitResponse;
 
-/// TxnOffsetCommit: offsets that count when a transaction is committed. Partitions that do not exist are answered here,
-/// the others by the group.
+/// Handles TxnOffsetCommit, whose offsets take effect when their transaction commits. Unknown partitions are
+/// rejected here, and the rest goes to the coordinator.
 record TransactionalOffsetCommitHandler(CoordinatorTopic offsetsTopic, Groups groups, MetadataService metadata)
         implements ApiHandler {
     @Override

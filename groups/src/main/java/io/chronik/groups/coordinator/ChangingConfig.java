@@ -12,8 +12,8 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.coordinator.group.GroupCoordinatorConfig;
 import org.jspecify.annotations.Nullable;
 
-/// The group settings that a node was started with, but for those that an administrator may change while it runs: the
-/// library reads these each time that it needs one. Any thread.
+/// The node's static group settings, overlaid with those that can be changed dynamically. Kafka's coordinator reads
+/// these each time that it needs one. Any thread.
 final class ChangingConfig extends AbstractConfig {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final String ASSIGNMENT_INTERVAL =

@@ -12,8 +12,9 @@ import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.util.timer.Timer;
 
-/// The two requests with which members of classic groups wait for each other. Each is answered: at the latest when
-/// clients give up waiting, and at once when its group is not here any more, with an error after which they join again.
+/// JoinGroup and SyncGroup, in which the members of a classic group wait for each other. Every request gets a
+/// response: at the latest when its client would time out, and at once if the group moves to another node. The
+/// error makes the member rejoin.
 final class ClassicMembers {
     /// How much longer than a rebalance may last clients wait.
     static final long SPARE_MS = 5_000;

@@ -8,8 +8,8 @@ import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Settings that change while the node runs, carried from the image to the coordinator: those of single groups
-/// (KIP-848: `consumer.session.timeout.ms`…) and those that the node has for all others. One thread.
+/// Passes dynamic settings from the metadata to the coordinator: those of single groups (KIP-848, such as
+/// `consumer.session.timeout.ms`), and the node's defaults for all others. Used by one thread.
 final class GroupConfigs {
     private static final Logger LOG = LoggerFactory.getLogger(GroupConfigs.class);
 
@@ -46,7 +46,7 @@ final class GroupConfigs {
         try {
             coordinator.updateGroupConfig(groupId, properties);
         } catch (RuntimeException e) {
-            LOG.atWarn().addKeyValue("group", groupId).setCause(e).log("Settings of a group were refused");
+            LOG.atWarn().addKeyValue("group", groupId).setCause(e).log("Rejected a group's new settings");
         }
     }
 

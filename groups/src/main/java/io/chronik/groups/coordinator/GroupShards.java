@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Kafka's group coordinator for one `__consumer_offsets`, and who waits for its answers.
+/// Kafka's group coordinator for one incarnation of `__consumer_offsets`, and the requests that wait for it.
 final class GroupShards implements CoordinatorShards {
     private static final Logger LOG = LoggerFactory.getLogger(GroupShards.class);
 
@@ -82,7 +82,7 @@ final class GroupShards implements CoordinatorShards {
             LOG.atError()
                     .addKeyValue("appliedIndex", image.appliedIndex())
                     .setCause(e)
-                    .log("Groups could not follow a metadata change; they are told of it again with the next");
+                    .log("The group coordinator failed to apply a metadata change; retrying at the next one");
             return false;
         }
     }

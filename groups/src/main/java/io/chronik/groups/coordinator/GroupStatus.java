@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/// A group as monitoring sees it, at one moment: `type` is `classic` or `consumer`, `state` Kafka's word for it
-/// (`Stable`, `Empty`, `PreparingRebalance`…). All of it is committed.
+/// The committed state of a group at one moment, for monitoring. `type` is `classic` or `consumer`; `state` is
+/// Kafka's name for it, such as `Stable` or `PreparingRebalance`.
 public record GroupStatus(String groupId, String type, String state, Set<String> memberIds, List<Offset> offsets) {
     public GroupStatus {
         offsets = List.copyOf(offsets);

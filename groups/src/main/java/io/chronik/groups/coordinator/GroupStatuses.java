@@ -16,8 +16,8 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Puts [GroupStatus] together from what any client could ask: nothing is kept, so it costs nothing between
-/// calls.
+/// Builds each [GroupStatus] from ordinary list, describe and offset requests. It keeps no state, so it costs
+/// nothing between calls.
 final class GroupStatuses {
     private static final String CONSUMER = "consumer";
 

@@ -43,14 +43,14 @@ import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.Authorizer;
 
-/// The consumer groups that this node coordinates: those whose partition of `__consumer_offsets` it leads. Requests
-/// may come on any thread; none blocks.
+/// The consumer groups that this node coordinates: those whose partition of `__consumer_offsets` it leads. Any
+/// thread may call it, and nothing blocks.
 ///
-/// Answers are futures, completed on a coordinator thread: a change is answered when the high watermark covers
-/// it, and what is read is committed. They carry group errors in their data. They fail with a Kafka
-/// `ApiException` only when the groups as a whole are not there, COORDINATOR_NOT_AVAILABLE before the topic
-/// exists and after its coordinator was closed, INVALID_REQUEST for texts that are too long to be told to others, and
-/// POLICY_VIOLATION for what exceeds the memory limit.
+/// Results are futures that complete on a coordinator thread. A write completes when the high watermark covers it,
+/// and reads see only committed state. Errors of a group are reported in the response data. A future fails with an
+/// `ApiException` only in these cases: COORDINATOR_NOT_AVAILABLE before the topic exists or after the coordinator
+/// has closed, INVALID_REQUEST for a string that is too long to be stored, and POLICY_VIOLATION at the memory
+/// limit.
 public final class Groups {
     private final GroupSettings settings;
     private final Coordinator<GroupShards> coordinator;

@@ -6,7 +6,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 
-/// The node itself asks, in the newest version.
+/// The context of a request that the node itself makes, at the API's latest version.
 record InternalContext(int requestType, int requestVersion) implements AuthorizableRequestContext {
     static InternalContext of(ApiKeys api) {
         return new InternalContext(api.id, api.latestVersion());

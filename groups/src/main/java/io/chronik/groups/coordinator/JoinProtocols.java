@@ -6,9 +6,9 @@ import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocolCollection;
 
-/// The protocols that a member of a classic group knows, each of them once. The library counts a protocol as often as a
-/// member names it; then no protocol seems to be known to all, each rebalance throws in its timer, and nobody in the
-/// group is ever answered.
+/// Removes duplicates from the protocols of a JoinGroup request. Kafka's coordinator counts a protocol as often as
+/// a member lists it. With a duplicate, no protocol appears to be supported by all members, every rebalance throws
+/// in its timer, and no member ever gets a response.
 final class JoinProtocols {
     private JoinProtocols() {}
 

@@ -24,7 +24,7 @@ import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.share.persister.NoOpStatePersister;
 import org.apache.kafka.server.util.PartitionMetadataClient;
 
-/// Puts Kafka's group coordinator together on our ports.
+/// Builds Kafka's group coordinator on our log, timer and metadata.
 final class KafkaGroupCoordinator {
     private KafkaGroupCoordinator() {}
 

@@ -14,11 +14,11 @@ import org.apache.kafka.server.util.timer.Timer;
 import org.apache.kafka.server.util.timer.TimerTask;
 import org.jspecify.annotations.Nullable;
 
-/// Answers of one kind that members wait for until their group gets on. Any thread.
+/// The responses of one API that members wait for during a rebalance. Any thread.
 ///
-/// The library keeps one for each member in the group's memory. It forgets the first when the member asks again, and
-/// all of them when a timer of the group fails. So each is also kept here: it comes with that of the member's later
-/// request, when its partition goes, or when the member's time is over.
+/// Kafka's coordinator keeps one future for each member. It drops that future when the member sends the request
+/// again, and drops all of them when a timer of the group fails. So each is also tracked here, and is completed
+/// with the response to the member's later request, when its partition is unloaded, or when it times out.
 final class PendingResponses<T> {
     /// Errors of what a request says: the member's request before it may still wait rightly.
     private static final Set<Errors> OF_ONE_REQUEST =

@@ -8,9 +8,9 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses texts that no answer and no record can hold, before they get into a group that nobody could be told of
-/// then. They come in with at most [#MAX_BYTES], and grow where the library adds to them, and where bytes that are not
-/// UTF-8 were replaced.
+/// Rejects strings that would not fit into a response or a record, before they enter a group, which could then no
+/// longer be described. A request holds at most [#MAX_BYTES] for each string, but a string grows when the
+/// coordinator appends to it, or when invalid UTF-8 is replaced.
 final class RequestTexts {
     static final int MAX_BYTES = Short.MAX_VALUE;
 

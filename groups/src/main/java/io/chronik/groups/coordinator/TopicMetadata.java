@@ -19,12 +19,11 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
 import org.jspecify.annotations.Nullable;
 
-/// Our [ClusterImage] in the words of Kafka's group coordinator, which reads from it: the topics, their ids, how
-/// many partitions they have, and the racks of the replicas. Nothing else is carried over; an election or an ISR
-/// change is no change here.
+/// Converts our [ClusterImage] into the metadata that Kafka's group coordinator reads: topics, their ids and
+/// partition counts, and the racks of the replicas. Elections and ISR changes are not passed on.
 ///
-/// Images share structure, so a step looks at each topic once by identity and builds records only for what
-/// differs. One thread.
+/// Images share structure, so each step compares topics by identity and builds records only for those that differ.
+/// Used by one thread.
 @SuppressWarnings("ReferenceEquality") // What did not change is shared.
 final class TopicMetadata {
     private ClusterImage seen = ClusterImage.EMPTY;

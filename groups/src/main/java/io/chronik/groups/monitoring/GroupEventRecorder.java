@@ -27,13 +27,13 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.LeaveGroupRequest;
 
-/// Sees a request about a group and its answer, and writes into the timeline what has come of it. It stands behind
-/// the rights, and changes nothing.
+/// Observes a group request and its response, and records the outcome in the group's timeline. It runs after
+/// authorization. It changes a response only to add the timeline to DescribeGroups, if the client asks for that.
 public final class GroupEventRecorder extends DelegatingRequest {
     private static final Map<Errors, String> FENCINGS = Map.of(
             Errors.FENCED_INSTANCE_ID, "another consumer has taken its group.instance.id",
             Errors.UNRELEASED_INSTANCE_ID, "another consumer still has its group.instance.id",
-            Errors.FENCED_MEMBER_EPOCH, "its epoch is over: it has to give up its partitions and join again",
+            Errors.FENCED_MEMBER_EPOCH, "its member epoch is stale: it must release its partitions and rejoin",
             Errors.ILLEGAL_GENERATION, "it has missed a rebalance",
             Errors.UNKNOWN_MEMBER_ID, "it came back after the coordinator had removed it");
 

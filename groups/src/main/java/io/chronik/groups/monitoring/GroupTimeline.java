@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What has happened to one group, as its requests and looks at it tell. Times are the wall clock's. Any thread.
+/// The recent events and lag of one group, from its requests and from periodic samples. Times are wall-clock times.
+/// Any thread.
 final class GroupTimeline {
     static final int MAX_EVENTS = 100;
     private static final int MAX_TEXT = 200;

@@ -27,7 +27,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Where partitions end, and what waits in them, wherever they are led. Blocks; one caller at a time.
+/// Looks up the end offsets of partitions, and the age of their unread records, on whichever node leads them.
+/// Blocks; one caller at a time.
 final class PartitionEnds implements AutoCloseable {
     /// For one node to answer, and for all records of one scrape.
     private static final int PATIENCE_MS = 1_000;

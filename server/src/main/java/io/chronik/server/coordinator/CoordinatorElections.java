@@ -11,13 +11,13 @@ import java.util.OptionalInt;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Tells a coordinator which partitions of its topic are led here.
+/// Tells a coordinator which partitions of its topic this node leads.
 ///
-/// A new leader may have committed records that it does not yet know to be committed. A coordinator that was loaded
-/// from less than all of them would answer older offsets than were acknowledged. So it is told of an election when the
-/// partition [serves the latest][PartitionView#servesLatest()]; until then requests are answered
-/// COORDINATOR_LOAD_IN_PROGRESS. A resignation is told at once, and so is the end of an epoch in which the leader
-/// stays.
+/// A new leader may hold committed records that it does not yet know to be committed. A coordinator that loaded
+/// without them would return older offsets than were acknowledged. So an election is passed on only when the
+/// partition [serves the latest records][PartitionView#servesLatest()]; until then requests fail with
+/// COORDINATOR_LOAD_IN_PROGRESS. A resignation is passed on at once, and so is the end of an epoch after which the
+/// same replica stays leader.
 final class CoordinatorElections implements LeadershipListener {
     private final String topic;
     private final ElectionListener coordinator;

@@ -15,10 +15,11 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A request on its way through a coordinator: who asks, and how every failure becomes the API's own error answer.
+/// A request to a coordinator. It provides the request context, and turns every failure into the API's error
+/// response.
 ///
-/// @param firstWithFenced the first version whose producers know PRODUCER_FENCED: others are told
-/// INVALID_PRODUCER_EPOCH
+/// @param firstWithFenced the first version whose producers understand PRODUCER_FENCED; older ones get
+///     INVALID_PRODUCER_EPOCH
 public record CoordinatorRequest(ClientRequest request, short firstWithFenced) {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorRequest.class);
 

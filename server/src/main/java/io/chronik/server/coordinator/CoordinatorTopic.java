@@ -22,9 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The topic of a coordinator: made when a client first needs that. Whoever comes first starts the creation, all
-/// others wait with him, so that the first FindCoordinator of a cluster's life is already answered with a
-/// coordinator that serves. Any thread.
+/// The internal topic of a coordinator, created when a client first needs it. Concurrent requests wait for the same
+/// creation, so even a cluster's first FindCoordinator returns a coordinator that is ready. Any thread.
 public final class CoordinatorTopic {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorTopic.class);
     private static final CompletableFuture<Void> READY = CompletableFuture.completedFuture(null);
@@ -39,7 +38,7 @@ public final class CoordinatorTopic {
     private final int nodeId;
     private final Lane lane;
 
-    /// The one under way, or the last one. Guarded by this.
+    /// The current or latest creation and load of the topic. Guarded by this.
     private CompletableFuture<Void> preparation = READY;
 
     /// `lane` is for timers.
@@ -80,9 +79,9 @@ public final class CoordinatorTopic {
         return new TopicPartition(name, coordinator().partitionFor(key));
     }
 
-    /// Completes when the topic exists and this node's part of it serves, or is taking long to load. Fails with
-    /// COORDINATOR_NOT_AVAILABLE when it cannot be created now, or some node is too old for it.
-    /// Completed already in ordinary operation.
+    /// Completes when the topic exists and this node's partitions of it are loaded, or have taken too long to load.
+    /// Fails with COORDINATOR_NOT_AVAILABLE if the topic cannot be created, or a node is too old for it. In normal
+    /// operation the future is already complete.
     public CompletableFuture<Void> ready() {
         if (requiredVersion().isInForce()
                 && image().filter(topic -> coordinator().started(topic.id())).isPresent()) return READY;

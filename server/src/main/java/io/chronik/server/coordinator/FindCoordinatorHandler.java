@@ -18,9 +18,9 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.jspecify.annotations.Nullable;
 
-/// FindCoordinator: the node that leads the key's partition of the coordinator's topic, which is created on the way
-/// if need be. Keys of a kind that has no coordinator here are refused with an error that clients do not retry,
-/// because none will come up while this node runs.
+/// Handles FindCoordinator: returns the leader of the key's partition of the coordinator's topic, and creates that
+/// topic if necessary. A key type without a coordinator gets an error that clients do not retry, because none will
+/// appear while this node runs.
 record FindCoordinatorHandler(Coordinators available, AdvertisedAddress addresses) implements ApiHandler {
     private static final short FIRST_SHARE_VERSION = 6;
 

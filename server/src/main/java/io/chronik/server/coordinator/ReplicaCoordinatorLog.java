@@ -26,8 +26,8 @@ import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/// The log of the coordinators: internal topics, on this node's replicas. Coordinator threads wait in [#append] for
-/// their turn on the partition's lane, which is short: nothing on a lane waits for a sync.
+/// The [CoordinatorLog] on this node's replicas. In [#append], a coordinator thread waits for its turn on the
+/// partition's lane. That wait is short, because nothing on a lane waits for an fsync.
 public final class ReplicaCoordinatorLog implements CoordinatorLog {
     private final MetadataService metadata;
     private final PartitionRegistry registry;

@@ -10,8 +10,8 @@ import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.protocol.Errors;
 
-/// The level of the metadata that a coordinator can't do without. Its first request raises the cluster to it, which
-/// keeps out nodes of older releases from then on. Any thread.
+/// The metadata version that a coordinator needs. Its first request upgrades the cluster to that version, after
+/// which nodes of older releases can no longer join. Any thread.
 record RequiredMetadataVersion(MetadataService metadata, short level, String topic) {
     private static final int TIMEOUT_MS = 15_000;
 
@@ -30,7 +30,7 @@ record RequiredMetadataVersion(MetadataService metadata, short level, String top
                         .setMaxVersionLevel(level)
                         .setUpgradeType(UpgradeType.UPGRADE.code()));
         return metadata.submit(ControllerRequests.UPDATE_FEATURES, request).handle((answer, failure) -> {
-            if (failure != null) throw unavailable("The controller can't be asked: " + failure.getMessage());
+            if (failure != null) throw unavailable("The request to the controller failed: " + failure.getMessage());
             if (answer.errorCode() != Errors.NONE.code()) throw unavailable(answer.errorMessage());
             return null;
         });
@@ -38,6 +38,6 @@ record RequiredMetadataVersion(MetadataService metadata, short level, String top
 
     private CoordinatorNotAvailableException unavailable(String why) {
         return new CoordinatorNotAvailableException(
-                topic + " has to wait until all nodes of the cluster know level " + level + ". " + why);
+                topic + " is unavailable until all nodes support metadata version " + level + ". " + why);
     }
 }

@@ -7,16 +7,17 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// A deputy's connection, as rules, quotas and the audit log see it: that of the one in whose name it asks.
-public record ImpersonatedConnection(ClientConnection real, Impersonation deputy) implements ClientConnection {
+/// A connection as ACLs, quotas and the audit log see it: with the principal and address of the impersonated
+/// client.
+public record ImpersonatedConnection(ClientConnection real, Impersonation impersonation) implements ClientConnection {
     @Override
     public InetAddress peer() {
-        return deputy.from();
+        return impersonation.from();
     }
 
     @Override
     public KafkaPrincipal principal() {
-        return deputy.principal();
+        return impersonation.principal();
     }
 
     @Override

@@ -10,14 +10,15 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.internals.SecurityUtils;
 import org.jspecify.annotations.Nullable;
 
-/// In whose name a node asks, and where that one is. It travels as the client id, which only an internal listener
-/// takes for more than a name: whoever reaches that is a node. Quotas, groups and the audit log see `client` instead.
+/// The principal and address on whose behalf a node sends requests. It is encoded in the client id. Only the
+/// internal listener, which only nodes can reach, decodes it. Quotas, groups and the audit log see `client` as the
+/// client id.
 public record Impersonation(KafkaPrincipal principal, InetAddress from, String client) {
-    /// For which no rule counts. No login gives a principal of this type.
+    /// The node itself, to which no ACL applies. No authentication produces a principal of this type.
     public static final Impersonation OF_NODE =
             new Impersonation(new KafkaPrincipal("Node", "self"), InetAddress.getLoopbackAddress(), "chronik-node");
 
-    private static final String BEGINNING = "chronik-for-";
+    private static final String PREFIX = "chronik-for-";
     private static final HexFormat HEX = HexFormat.of();
 
     boolean isOfNode() {
@@ -25,13 +26,13 @@ public record Impersonation(KafkaPrincipal principal, InetAddress from, String c
     }
 
     String clientId() {
-        return BEGINNING + HEX.formatHex(from.getAddress()) + "-"
+        return PREFIX + HEX.formatHex(from.getAddress()) + "-"
                 + HEX.formatHex(principal.toString().getBytes(UTF_8)) + "-" + client;
     }
 
     static Optional<Impersonation> of(@Nullable String clientId) {
-        if (clientId == null || !clientId.startsWith(BEGINNING)) return Optional.empty();
-        String[] parts = clientId.substring(BEGINNING.length()).split("-", 3);
+        if (clientId == null || !clientId.startsWith(PREFIX)) return Optional.empty();
+        String[] parts = clientId.substring(PREFIX.length()).split("-", 3);
         if (parts.length < 3) return Optional.empty();
         try {
             return Optional.of(new Impersonation(

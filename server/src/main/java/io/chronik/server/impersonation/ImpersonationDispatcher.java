@@ -10,31 +10,31 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
-/// Stands before the internal listener: a connection whose first request is a [Impersonation]'s gets what clients get,
-/// all
-/// others what nodes get.
+/// Routes the connections of the internal listener. A connection whose first request carries an [Impersonation]
+/// gets the client APIs; all others get the APIs for nodes.
 public final class ImpersonationDispatcher implements ConnectionAuthenticator {
-    private record Served(ConnectionAuthenticator limits, RequestHandler visitors, RequestHandler nodes) {}
+    private record Served(ConnectionAuthenticator quotas, RequestHandler clients, RequestHandler nodes) {}
 
     private volatile @Nullable Served served;
 
-    /// From now on. `visitors` stand under rights, and here under `limits`; `nodes` under neither.
-    public void serve(ConnectionAuthenticator limits, RequestHandler visitors, RequestHandler nodes) {
-        served = new Served(limits, visitors, nodes);
+    /// Starts to serve impersonated connections. `clients` enforces ACLs, and `quotas` apply to it; `nodes` has
+    /// neither.
+    public void serve(ConnectionAuthenticator quotas, RequestHandler clients, RequestHandler nodes) {
+        served = new Served(quotas, clients, nodes);
     }
 
     @Override
     public RequestHandler wrap(ConnectionControl connection, RequestHandler requests) {
-        return new Sorting(connection, requests);
+        return new Dispatch(connection, requests);
     }
 
-    private final class Sorting implements RequestHandler {
+    private final class Dispatch implements RequestHandler {
         private final ConnectionControl connection;
         private RequestHandler handler;
-        private boolean isSorted;
-        private @Nullable ImpersonatedConnection ofDeputy;
+        private boolean isRouted;
+        private @Nullable ImpersonatedConnection impersonated;
 
-        Sorting(ConnectionControl connection, RequestHandler handler) {
+        Dispatch(ConnectionControl connection, RequestHandler handler) {
             this.connection = connection;
             this.handler = handler;
         }
@@ -46,18 +46,19 @@ public final class ImpersonationDispatcher implements ConnectionAuthenticator {
 
         @Override
         public void handle(ClientRequest request) {
-            if (!isSorted) isSorted = sort(request);
-            if (!isSorted) request.close("this node is starting");
-            else handler.handle(ofDeputy == null ? request : as(ofDeputy, request));
+            if (!isRouted) isRouted = route(request);
+            if (!isRouted) request.close("this node is starting");
+            else handler.handle(impersonated == null ? request : as(impersonated, request));
         }
 
-        private boolean sort(ClientRequest first) {
-            Impersonation deputy = Impersonation.of(first.header().clientId()).orElse(null);
-            if (deputy == null) return true;
+        private boolean route(ClientRequest first) {
+            Impersonation impersonation =
+                    Impersonation.of(first.header().clientId()).orElse(null);
+            if (impersonation == null) return true;
             Served now = served;
             if (now == null) return false;
-            ofDeputy = new ImpersonatedConnection(first.connection(), deputy);
-            handler = deputy.isOfNode() ? now.nodes : now.limits.wrap(connection, now.visitors);
+            impersonated = new ImpersonatedConnection(first.connection(), impersonation);
+            handler = impersonation.isOfNode() ? now.nodes : now.quotas.wrap(connection, now.clients);
             return true;
         }
     }
@@ -67,7 +68,7 @@ public final class ImpersonationDispatcher implements ConnectionAuthenticator {
                 asked.header()
                         .data()
                         .duplicate()
-                        .setClientId(connection.deputy().client()),
+                        .setClientId(connection.impersonation().client()),
                 asked.header().headerVersion());
         return new DelegatingRequest(asked) {
             @Override

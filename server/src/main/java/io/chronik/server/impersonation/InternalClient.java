@@ -13,16 +13,17 @@ import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
-/// How Kafka's clients get into the cluster from within a node: by the internal listeners, beginning with its `own`.
+/// The configuration with which a Kafka client inside a node connects to the cluster: through the internal
+/// listeners, starting with this node's `own`.
 public record InternalClient(HostPort own, InterNodeTls tls) {
     private static final int TIMEOUT_MS = 5_000;
     private static final String KEYS = "chronik.nodes.tls";
 
-    /// For any kind of client. They are others once the cluster takes TLS only.
-    public Map<String, Object> clientProperties(Impersonation deputy) {
+    /// Properties for an admin client, producer or consumer. They change once the cluster requires TLS.
+    public Map<String, Object> clientProperties(Impersonation impersonation) {
         Map<String, Object> all = new HashMap<>();
         all.put("bootstrap.servers", own.toString());
-        all.put("client.id", deputy.clientId());
+        all.put("client.id", impersonation.clientId());
         all.put("default.api.timeout.ms", TIMEOUT_MS);
         all.put("request.timeout.ms", TIMEOUT_MS);
         all.put("enable.metrics.push", false);

@@ -1,4 +1,6 @@
-/// A node as a client of its own cluster, for itself or in the name of a visitor of its console (ADR 0057).
+/// Lets a node act as a client of its own cluster, either as itself or on behalf of a console user (ADR 0057).
+///
+/// Start reading at [Impersonation][io.chronik.server.impersonation.Impersonation].
 @NullMarked
 package io.chronik.server.impersonation;
 

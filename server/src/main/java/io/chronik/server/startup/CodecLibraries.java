@@ -16,9 +16,9 @@ import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
-/// Snappy and zstd are native: they unpack a library into a folder and run it from there. One that cannot, because the
-/// folder is read-only or mounted `noexec`, fails at the first batch, and for good. So a node has all codecs work
-/// before it takes any data. (gzip is the JDK's, and lz4 goes on in Java when its library does not load.)
+/// Loads the compression libraries. Snappy and zstd extract a native library into a directory and run it from
+/// there. If that directory is read-only or mounted `noexec`, they fail permanently at the first batch. So a node
+/// tests all codecs before it accepts data. (gzip comes with the JDK, and lz4 falls back to Java.)
 final class CodecLibraries {
     private static final String ZSTD_FOLDER = "ZstdTempFolder";
     private static final String SNAPPY_FOLDER = "org.xerial.snappy.tempdir";
@@ -37,10 +37,11 @@ final class CodecLibraries {
     static synchronized void load(List<Path> places) {
         if (loaded) return;
         Path folder = firstThatRuns(places)
-                .orElseThrow(() -> new StartFailure("snappy and zstd cannot unpack their libraries: programs may run"
-                        + " from none of " + places
-                        + " (read-only, or mounted noexec); name a folder where they may with"
-                        + " CHRONIK_OPTS=-Djava.io.tmpdir=FOLDER"));
+                .orElseThrow(
+                        () -> new StartFailure("snappy and zstd cannot extract their native libraries: execution is"
+                                + " not allowed in any of " + places
+                                + " (read-only, or mounted noexec); choose another directory with"
+                                + " CHRONIK_OPTS=-Djava.io.tmpdir=FOLDER"));
         try {
             if (System.getProperty(ZSTD_FOLDER) == null) System.setProperty(ZSTD_FOLDER, folder.toString());
             if (System.getProperty(SNAPPY_FOLDER) == null) {
@@ -101,7 +102,8 @@ final class CodecLibraries {
             }
             try (InputStream input =
                     compression.wrapForInput(compressed.buffer().flip(), (byte) 2, BufferSupplier.NO_CACHING)) {
-                if (input.readAllBytes().length != SAMPLE.length) throw new IOException("other bytes come out");
+                if (input.readAllBytes().length != SAMPLE.length)
+                    throw new IOException("the round trip changed the data");
             }
         } catch (IOException | RuntimeException | LinkageError failure) {
             throw new StartFailure("the codec " + type.name + " does not work here: " + rootOf(failure), failure);

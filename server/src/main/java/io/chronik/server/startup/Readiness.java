@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What keeps the node from serving clients, in words for who asks from outside. Written by who starts and stops the
-/// node, read by any thread.
+/// The reason why the node is not serving clients, as `/readyz` reports it. Written by the thread that starts or
+/// stops the node; read by any thread.
 public final class Readiness {
     private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
     private static final long REMIND_MS = 10_000;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
-/// What is looked at before anything is opened, so that a start that cannot succeed changes nothing.
+/// The checks that run before anything is opened, so that a start that cannot succeed changes nothing.
 public final class StartChecks {
     private StartChecks() {}
 
@@ -55,12 +55,12 @@ public final class StartChecks {
                     "the data directory " + directory + " is not a directory; choose another with --data-dir");
         }
         if (!Files.isWritable(existing)) {
-            throw new StartFailure("cannot write to " + existing + "; give this user the right to, or choose another"
-                    + " directory with --data-dir");
+            throw new StartFailure("cannot write to " + existing
+                    + "; grant this user write permission, or choose another" + " directory with --data-dir");
         }
         var found = NodeProperties.read(directory, config.nodeId());
         if (found.isEmpty() && Files.exists(directory.resolve("meta.properties"))) {
-            throw new StartFailure("the data directory " + directory + " belongs to an Apache Kafka (it has a"
+            throw new StartFailure("the data directory " + directory + " belongs to Apache Kafka (it has a"
                     + " meta.properties); choose another with --data-dir");
         }
         Optional<String> expected = config.expectedClusterId();

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/// Where nodes are. Clients are told the address they came to themselves, or the advertised one; of other nodes what
-/// these registered for the same listener. Nodes are told what was registered for the internal listener.
+/// Resolves the addresses of nodes. For this node, a client gets the advertised address, or else the address that
+/// it connected to. For other nodes it gets what they registered for the same listener. Nodes get the address of
+/// the internal listener.
 public final class ListenerAddresses implements AdvertisedAddress, PeerAddresses {
     private final int nodeId;
     private final MetadataService metadata;
@@ -54,13 +55,13 @@ public final class ListenerAddresses implements AdvertisedAddress, PeerAddresses
         return Optional.of(new Endpoint(local.getAddress().getHostAddress(), local.getPort()));
     }
 
-    /// This node reaches itself without a way round over the network.
+    /// This node connects to itself locally.
     @Override
     public Optional<HostPort> internalAddress(int node) {
         return node == nodeId ? Optional.of(ownInternal) : registered(node, internal);
     }
 
-    /// A client that went there would reach the cluster that this one was copied from.
+    /// Such an address leads to the cluster that this one was copied from.
     private boolean isFormer(int node) {
         return registered(node, internal)
                 .filter(address -> book.isFormer(new NodeAddress(node, address)))

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.metrics.Metrics;
 
-/// Everything about metadata that runs on a node, put together: the Raft host, the image it builds, the controller.
+/// This node's part of the metadata quorum: the Raft host, the image that it builds, and the controller.
 public final class MetadataQuorum implements AutoCloseable {
     private static final long PUBLISHER_TIMEOUT_S = 10;
     private static final long DECIDER_IDLE_S = 30;

@@ -40,7 +40,7 @@ public final class NodeMembership implements AutoCloseable, ControllerSession.Ev
                         resources.lanes().lane("controller session", peers.clock()),
                         resources.lanes()::lane,
                         peers.clocks().sessions(),
-                        failure -> resources.node().fatal().fail("the controller refuses this node", failure)),
+                        failure -> resources.node().fatal().fail("the controller rejected this node", failure)),
                 this);
     }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.jspecify.annotations.Nullable;
 
-/// The node as a scrape finds it, looked up when one comes. Empty while the node's parts are not bound to it.
+/// Reads the node's state for each scrape. It reports nothing before the node has a cluster, or while it stops.
 public final class NodeMetricsSource implements MetricsSource {
     private final NodeConfig config;
     private volatile @Nullable JoinedNode node;

@@ -30,14 +30,14 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// A node's sockets towards other nodes: the internal listener and the connections that it opens itself. They are
-/// there before the node knows its cluster, because that is how it finds it.
+/// A node's sockets to other nodes: the internal listener and its outgoing connections. They exist before the node
+/// knows its cluster, because it discovers the cluster through them.
 ///
-/// Neither clients nor records stand before what nodes say to each other: the listener has bounds of its own, and,
-/// but for the replicas' fetches, all of this runs on one event loop of its own.
+/// Client load must not delay traffic between nodes. So the listener has its own limits, and everything except
+/// replica fetches runs on a dedicated event loop.
 public final class NodePeers implements AutoCloseable {
     private static final long DRAIN_MS = 100;
-    /// For other nodes to hear of a change of the cluster's security.
+    /// How long other nodes get to learn that the cluster now requires TLS.
     private static final long PATIENCE_MS = 10_000;
 
     private final EventLoops loops;
@@ -95,7 +95,7 @@ public final class NodePeers implements AutoCloseable {
         }
     }
 
-    /// A connection between nodes idles as long as it likes.
+    /// Connections between nodes have no idle timeout.
     private static NetworkSettings settings(NodeConfig config) {
         NetworkSettings defaults = NetworkSettings.defaults();
         return defaults.withMaxRequestBytes(config.network().maxRequestBytes())
@@ -139,14 +139,14 @@ public final class NodePeers implements AutoCloseable {
         clusterId = Optional.of(cluster);
     }
 
-    /// Replaces the connections to other nodes by encrypted ones. Theirs to here they replace themselves, because
-    /// one that is closed by the other side looks like the end of its process; what is still plain then ends.
+    /// Replaces the outgoing connections with encrypted ones. Peers replace theirs themselves, because a connection
+    /// that the other side closes looks like a crash. Those that are still plaintext after a while are closed.
     public void encrypt() {
         peers.renew();
         clock().after(PATIENCE_MS, network::closePlaintextConnections);
     }
 
-    /// From now on the internal listener takes `all`.
+    /// From now on the internal listener serves `all`.
     public void serve(Apis all) {
         apis.serve(all);
     }

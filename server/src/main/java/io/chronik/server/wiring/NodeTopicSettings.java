@@ -6,7 +6,7 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.TopicSettings;
 import io.chronik.server.partitions.TopicSettingsSource;
 
-/// Topic settings as this node's configuration and the cluster's overrides make them.
+/// The effective settings of a topic, from this node's configuration and the cluster's overrides.
 record NodeTopicSettings(NodeConfig config) implements TopicSettingsSource {
     @Override
     public LogSettings logSettings(ClusterImage image, String topic) {

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Which of this machine's addresses others should use, for a node that listens on all of them and advertises none:
-/// the one that it would itself use on the way to them.
+/// Chooses the address that a node registers when it listens on all interfaces and advertises none: the local
+/// address of its route to the other nodes.
 public final class OwnHost {
     /// Reserved for documentation (RFC 5737): the way there is the way to anywhere.
     private static final HostPort ANYWHERE = new HostPort("192.0.2.1", 9);

@@ -6,10 +6,10 @@ import io.chronik.server.partitions.PartitionRegistry;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What a node that belongs to a cluster waits for before it serves clients: somebody who controls the cluster, its
-/// registration, its own logs, and that the controller counts on it.
+/// What a node that has joined its cluster still waits for before it serves clients: an active controller, its
+/// registration, the recovery of its logs, and being unfenced.
 ///
-/// @param missingController why there is no controller, if there is none
+/// @param missingController the reason why there is no controller, if there is none
 public record ReadinessCheck(
         int nodeId,
         MetadataService metadata,
@@ -28,7 +28,7 @@ public record ReadinessCheck(
         int assigned = assigned(metadata.image());
         int open = registry.all().size() + registry.offlineCount();
         if (open < assigned) return Optional.of("recovering logs: " + open + " of " + assigned + " are open");
-        return Optional.of("the controller, node " + controller + ", does not count on this node or does not answer");
+        return Optional.of("the controller, node " + controller + ", has fenced this node or is not responding");
     }
 
     private int assigned(ClusterImage image) {

@@ -21,7 +21,7 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
                 joined.quorum()::missingController,
                 joined.membership());
         Readiness readiness = resources.node().readiness();
-        readiness.dependsOn(() -> check.obstacle().or(() -> Optional.of("opening the listeners of clients")));
+        readiness.dependsOn(() -> check.obstacle().or(() -> Optional.of("opening the client listeners")));
         readiness.remind(resources.lanes().lane("start"));
         joined.membership().member().register(joined.replicas().registry()).join();
         joined.replicas().scheduleMaintenance(resources);

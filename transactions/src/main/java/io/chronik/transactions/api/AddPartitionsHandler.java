@@ -26,8 +26,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
 import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
 
-/// AddPartitionsToTxn: a producer says to which partitions it is going to write (up to version 3), or their leaders
-/// ask whether it may, and have them added or not.
+/// Handles AddPartitionsToTxn. Up to version 3, a producer declares the partitions that it will write to. From
+/// version 4 on, a partition leader verifies or adds a partition on the producer's behalf.
 record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, MetadataService metadata)
         implements ApiHandler {
     private static final short FIRST_VERSION_OF_NODES = 4;

@@ -12,9 +12,10 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.InitProducerIdRequest;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
 
-/// InitProducerId: a producer without a transactional id gets an id from any node, one with it from its coordinator.
+/// Handles InitProducerId. Any node serves a producer without a transactional id; the others go to their
+/// coordinator.
 ///
-/// @param ofTransactions takes requests with a transactional id
+/// @param ofTransactions handles the requests that have a transactional id
 public record InitProducerIdHandler(ProducerIds ids, ApiHandler ofTransactions) implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {

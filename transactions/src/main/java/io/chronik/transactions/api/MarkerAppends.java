@@ -14,16 +14,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Writes the ends of transactions to partitions that this node leads. Those of `__consumer_offsets` go through the
-/// group coordinator, which has pending offsets to decide about. Any thread.
+/// Appends transaction markers to the partitions that this node leads. Markers for a topic with a
+/// [TransactionParticipant], such as `__consumer_offsets`, go through its coordinator. Any thread.
 record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
-    /// For replicas that are not in sync any more, until the in-sync set shrinks.
+    /// Long enough for the ISR to shrink if a replica has failed.
     private static final int TIMEOUT_MS = 15_000;
 
-    /// The answer comes when the marker is committed; NONE, or why it was not written, or perhaps not.
-    /// `countsIn` is asked last, with the partition's leader epoch.
+    /// Completes with NONE when the marker is committed. After an error, it may or may not have been written.
+    /// `isCurrent` is tested last, with the partition's leader epoch.
     CompletableFuture<Errors> append(
-            EndMarker marker, short transactionVersion, TopicPartition partition, IntPredicate countsIn) {
+            EndMarker marker, short transactionVersion, TopicPartition partition, IntPredicate isCurrent) {
         if (!marker.hasProducer()) return CompletableFuture.completedFuture(Errors.INVALID_PRODUCER_ID_MAPPING);
         PartitionLookup.Found found = lookup.find(partition.topic(), Uuid.ZERO_UUID, partition.partition());
         Optional<TransactionParticipant> participant = coordinators.participant(partition.topic());
@@ -32,7 +32,7 @@ record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
             int leaderEpoch = found instanceof PartitionLookup.Found.Local(Partition replica)
                     ? replica.view().leaderEpoch()
                     : -1;
-            if (!countsIn.test(leaderEpoch)) return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
+            if (!isCurrent.test(leaderEpoch)) return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
             return participant
                     .get()
                     .completeTransaction(partition, marker, transactionVersion)
@@ -43,7 +43,7 @@ record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
             case PartitionLookup.Found.Local(Partition replica) -> {
                 CompletableFuture<Errors> answer = new CompletableFuture<>();
                 replica.lane().execute(() -> {
-                    if (!countsIn.test(replica.view().leaderEpoch())) {
+                    if (!isCurrent.test(replica.view().leaderEpoch())) {
                         answer.complete(Errors.NOT_LEADER_OR_FOLLOWER);
                         return;
                     }
@@ -58,7 +58,7 @@ record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
         };
     }
 
-    /// The sender knows partitions and their leaders, and nothing of group coordinators.
+    /// The sender expects the errors of a partition leader, not those of a coordinator.
     private static Errors asPartitionError(Throwable failure) {
         Errors error = Errors.forException(CoordinatorRequest.causeOf(failure));
         return switch (error) {

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the leaders of partitions, here and on other nodes, that a transaction has ended, again and again until all of
-/// them have it. Any thread.
+/// Sends the markers of a transaction to the leaders of its partitions, on this node and on others, and retries
+/// until all of them have committed the marker. Any thread.
 public final class MarkerSender implements MarkerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(MarkerSender.class);
     private static final int TIMEOUT_MS = 30_000;
@@ -184,7 +184,7 @@ public final class MarkerSender implements MarkerWriter {
                     .addKeyValue("partition", partition)
                     .addKeyValue("producerId", end.producer().producerId())
                     .addKeyValue("error", error)
-                    .log("The end of a transaction was not taken; it is sent again");
+                    .log("A transaction marker was not written; retrying");
             timers.after(nextBackoffMs(), () -> {
                 meter.add(Count.LEADERS_WAITING, -leaderless);
                 meter.increment(Count.MARKERS_RETRIED);

@@ -8,8 +8,8 @@ import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// Asks leaders on other nodes. One that has gone without a word never answers, and its connection does not tell: it is
-/// given up as soon as another node leads in its place. Any thread.
+/// Sends requests to partition leaders on other nodes. A leader that has vanished never responds, and its
+/// connection stays open, so a request is abandoned as soon as leadership changes. Any thread.
 public final class PeerLeaders {
     private static final long LOOK_MS = 100;
 

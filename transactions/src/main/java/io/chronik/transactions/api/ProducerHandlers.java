@@ -21,7 +21,7 @@ import org.apache.kafka.common.requests.EndTxnResponse;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.InitProducerIdRequest;
 
-/// What producers ask of their coordinator: InitProducerId, AddOffsetsToTxn and EndTxn.
+/// Handles the requests of transactional producers: InitProducerId, AddOffsetsToTxn and EndTxn.
 final class ProducerHandlers {
     /// Producers that speak these and later versions know PRODUCER_FENCED.
     private static final short INIT_WITH_FENCED = 4;

@@ -13,8 +13,8 @@ import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// Gives out the producer ids of a block that the controller gave this node, and gets the next block when it is used
-/// up. Ids of a block that a restart forgot are never used: they are only numbers.
+/// Allocates producer ids from a block that the controller gave this node, and requests the next block when it runs
+/// out. The rest of a block is skipped after a restart.
 public final class ProducerIdBlock implements ProducerIds {
     private static final int MAX_WAITING = 10_000;
 

@@ -23,7 +23,7 @@ import org.apache.kafka.common.requests.DescribeTransactionsResponse;
 import org.apache.kafka.common.requests.ListTransactionsRequest;
 import org.apache.kafka.common.requests.ListTransactionsResponse;
 
-/// What administrators ask about transactions: DescribeTransactions and ListTransactions (KIP-664).
+/// Handles DescribeTransactions and ListTransactions (KIP-664).
 record TransactionAdminHandlers(CoordinatorTopic topic, Transactions transactions) {
     void describe(ClientRequest request) {
         CoordinatorRequest call = new CoordinatorRequest(request);

@@ -22,8 +22,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AddPartitionsToTxnRequest;
 import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
 
-/// Asks the coordinator of a transactional id, here or on another node, whether partitions are part of its transaction.
-/// Any thread.
+/// Asks the coordinator of a transactional id, on this node or another, to verify or add the partitions of a
+/// transaction. Any thread.
 public record TransactionCoordinatorClient(
         int nodeId, Transactions transactions, CoordinatorTopic topic, PeerLeaders peers, Lane timers)
         implements TransactionVerifier.Coordinators {

@@ -14,8 +14,8 @@ import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
 import org.apache.kafka.common.requests.WriteTxnMarkersRequest.TxnMarkerEntry;
 import org.apache.kafka.common.requests.WriteTxnMarkersResponse;
 
-/// WriteTxnMarkers: a coordinator tells this node, as the leader of partitions, that transactions have ended. An
-/// administrator may do the same for one that no coordinator knows any more (`kafka-transactions abort`).
+/// Handles WriteTxnMarkers, with which a coordinator ends transactions on the partitions that this node leads. An
+/// administrator sends it to abort a hanging transaction (`kafka-transactions abort`).
 record WriteMarkersHandler(MarkerAppends appends, LateMarkers late) implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
@@ -31,8 +31,8 @@ record WriteMarkersHandler(MarkerAppends appends, LateMarkers late) implements A
             Map<TopicPartition, CompletableFuture<Errors>> ofProducer =
                     answers.computeIfAbsent(entry.producerId(), _ -> new HashMap<>());
             for (TopicPartition partition : entry.partitions()) {
-                IntPredicate countsIn = epoch -> stamp == null || late.admits(stamp, partition, epoch);
-                ofProducer.put(partition, appends.append(marker, entry.transactionVersion(), partition, countsIn));
+                IntPredicate isCurrent = epoch -> stamp == null || late.admits(stamp, partition, epoch);
+                ofProducer.put(partition, appends.append(marker, entry.transactionVersion(), partition, isCurrent));
             }
         }
         var _ = CompletableFuture.allOf(answers.values().stream()

@@ -3,8 +3,8 @@ package io.chronik.transactions.coordinator;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// The transaction that is open since `startMs` is aborted, because its time is over. Its producer is fenced by a new
-/// epoch.
+/// Aborts the transaction that started at `startMs`, because it has timed out. The epoch is bumped, which fences
+/// its producer.
 record Abort(long startMs, short version) implements TransactionRequest<Boolean> {
     /// The answer tells whether it was still open.
     @Override

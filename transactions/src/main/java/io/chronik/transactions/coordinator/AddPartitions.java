@@ -5,7 +5,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// A producer is going to write to `partitions` in its transaction, which begins with that unless it is open.
+/// Adds `partitions` to a producer's transaction, and starts the transaction if none is open.
 record AddPartitions(ProducerAndEpoch producer, Set<TopicPartition> partitions, short version)
         implements TransactionRequest<Boolean> {
     /// The answer tells whether there were partitions to add.

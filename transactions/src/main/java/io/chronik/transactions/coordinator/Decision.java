@@ -1,19 +1,20 @@
 package io.chronik.transactions.coordinator;
 
-/// What a request to the coordinator comes to. A refusal is thrown, as the `ApiException` of its error.
+/// The result of deciding a [TransactionRequest]. A rejection is thrown instead, as the `ApiException` of its
+/// error.
 sealed interface Decision<T> {
     /// Nothing changes.
     record Answer<T>(T answer) implements Decision<T> {}
 
-    /// `next` is written, and the answer given when it is committed.
+    /// `next` is written, and the response is sent when it is committed.
     record Change<T>(Transaction next, T answer) implements Decision<T> {}
 
-    /// `next`, which is ending, is written; the request is decided about again when it has ended.
+    /// `next`, a prepared abort, is written. The request is decided again when the transaction has completed.
     record EndFirst<T>(Transaction next) implements Decision<T> {}
 
-    /// The transaction is ending: the request is decided about again when it has ended.
+    /// The transaction is completing. The request is decided again afterwards.
     record Wait<T>() implements Decision<T> {}
 
-    /// It needs a producer id that nobody has had.
+    /// The request is decided again with a new producer id.
     record NeedsProducerId<T>() implements Decision<T> {}
 }

@@ -4,11 +4,22 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// A producer commits or aborts. The answer is what it has to say from then on.
+/// EndTxn: a producer commits or aborts. The result is the producer id and epoch that it must use from then on.
 ///
-/// With `version` 2 each end has an epoch of its own. So a request that comes again, because its answer was lost,
-/// can be told from the end of the next transaction; and an abort is taken whether or not anything was written, as
-/// the producer need not know that.
+/// Invariants:
+///
+/// - An outcome is final. Once PREPARE_COMMIT or PREPARE_ABORT is written, a request for the opposite outcome of
+///   that transaction is rejected with INVALID_TXN_STATE.
+/// - A retry changes nothing. It waits until the markers are written, and gets the same result as the first
+///   request.
+/// - Only the current producer id and epoch can end a transaction. The one exception is a retry in version 2.
+///
+/// In transaction version 2 (KIP-890), every end bumps the epoch. That tells a retry, which carries the previous
+/// epoch, from the end of the next transaction, and lets partitions reject late records. An abort is accepted even
+/// if no transaction is open, because the producer may not know whether its first write arrived. When the epochs
+/// run out, the markers still carry the old producer id, and the producer continues with a new id at epoch 0.
+///
+/// In earlier versions the epoch stays the same, so a retry is recognized only by the state of the transaction.
 record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
         implements TransactionRequest<ProducerAndEpoch> {
     @Override
@@ -29,7 +40,7 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
 
     private Decision<ProducerAndEpoch> decideRaising(Transaction known, long freshProducerId, long nowMs) {
         if (isRepeated(known)) return again(known);
-        // Its next id is known to it already.
+        // The producer already uses its next id; the switch completes with the markers.
         if (known.isEnding() && known.nextProducerId() == producer.producerId()) return new Decision.Wait<>();
         AddPartitions.check(known, producer);
         if (known.isEnding()) return new Decision.Wait<>();
@@ -42,12 +53,12 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
                 : changeTo(known.ending(commit, true, freshProducerId, version, nowMs));
     }
 
-    /// Whether the present epoch, or producer id, was made by the end that is asked for.
+    /// Whether the current epoch or producer id is the result of this very request, which is then a retry.
     private boolean isRepeated(Transaction known) {
         boolean ended = known.isEnding()
                 || known.status() == Transaction.Status.COMPLETE_COMMIT
                 || known.status() == Transaction.Status.COMPLETE_ABORT;
-        // A classic end leaves the epoch as it is: the one before is of a producer that is fenced.
+        // A classic end keeps the epoch, so the previous epoch belongs to a fenced producer.
         if (!ended || known.version() < Transaction.RAISING_EPOCHS) return false;
         if (known.producerId() == producer.producerId()) return known.epoch() == producer.epoch() + 1;
         return known.previousProducerId() == producer.producerId()
@@ -55,7 +66,7 @@ record EndTransaction(ProducerAndEpoch producer, boolean commit, short version)
                 && producer.epoch() == Transaction.LAST_EPOCH;
     }
 
-    /// Nothing is open: the same end was asked for before, or this makes no sense.
+    /// No transaction is open: the request is either a retry or invalid.
     private Decision<ProducerAndEpoch> again(Transaction known) {
         if (known.status() == Transaction.Status.EMPTY || known.commits() != commit) {
             throw Errors.INVALID_TXN_STATE.exception();

@@ -4,10 +4,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
-/// A producer begins: the one before it is fenced, and what that had open is aborted.
+/// InitProducerId: starts a new producer for a transactional id. The previous producer is fenced, and its open
+/// transaction is aborted.
 ///
-/// `expected` is given by a producer that goes on after an error; then nobody may have begun since (KIP-360). `version`
-/// is the transaction version of the cluster.
+/// @param expected the id and epoch of a producer that recovers from an error. It is fenced if another producer has
+///     started since (KIP-360).
+/// @param version the cluster's transaction version
 record InitProducer(int timeoutMs, @Nullable ProducerAndEpoch expected, short version)
         implements TransactionRequest<ProducerAndEpoch> {
     @Override

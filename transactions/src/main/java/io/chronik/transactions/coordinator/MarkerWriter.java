@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
 
-/// Tells the leaders of partitions that a transaction has ended. Any thread.
+/// Writes the markers that end a transaction to the leaders of its partitions. Any thread.
 public interface MarkerWriter {
     /// Completes when each of the partitions has the marker, committed, or is not there any more. Tries until then,
     /// unless the end is not wanted any more: then it may stay open.

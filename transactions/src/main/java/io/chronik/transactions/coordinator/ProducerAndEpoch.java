@@ -1,6 +1,6 @@
 package io.chronik.transactions.coordinator;
 
-/// What a producer has to say with everything that it writes.
+/// The identity that a producer sends with every batch and request.
 public record ProducerAndEpoch(long producerId, short epoch) {
     static ProducerAndEpoch of(Transaction transaction) {
         return new ProducerAndEpoch(transaction.producerId(), transaction.epoch());

@@ -2,7 +2,7 @@ package io.chronik.transactions.coordinator;
 
 import java.util.concurrent.CompletableFuture;
 
-/// Gives out ids that no producer of the cluster has had. Any thread.
+/// Allocates producer ids that are unique in the cluster. Any thread.
 @FunctionalInterface
 public interface ProducerIds {
     /// Fails with a retriable `ApiException` when there is none at the moment.

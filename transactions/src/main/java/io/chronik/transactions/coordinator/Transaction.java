@@ -5,19 +5,19 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/// What the coordinator knows of one transactional id: its producer, and the transaction that this one has open, is
-/// ending, or has ended last. Immutable.
+/// The state of one transactional id: its producer, and the transaction that is open, is completing, or completed
+/// last. Immutable.
 ///
 /// ```
-///   EMPTY ──partition added──▶ ONGOING ──end, time-out or another producer──▶ PREPARE_COMMIT | PREPARE_ABORT
+///   EMPTY ──partition added──▶ ONGOING ──end, timeout, or another producer──▶ PREPARE_COMMIT | PREPARE_ABORT
 ///     ▲                           ▲                                                   │ all partitions have the marker
 ///     └──────new producer─────────┴───────────partition added────── COMPLETE_COMMIT | COMPLETE_ABORT ◀┘
 /// ```
 ///
-/// From `version` 2 on each end raises the epoch (KIP-890). A producer id is given up when its epochs are used up:
-/// `nextProducerId` takes its place when the transaction has ended, `previousProducerId` was there before the last
-/// change. `lastEpoch` is the one that the producer had before its own last request for another; -1 when it is not
-/// known. `startMs` is -1 before the first transaction.
+/// From `version` 2 on, each commit or abort bumps the epoch (KIP-890). A producer id is replaced when its epochs
+/// run out: `nextProducerId` takes over when the transaction completes, and `previousProducerId` is the id before
+/// the last change. `lastEpoch` is the epoch before the producer's own last bump, or -1 if unknown. `startMs` is -1
+/// before the first transaction.
 public record Transaction(
         long producerId,
         short epoch,
@@ -30,16 +30,16 @@ public record Transaction(
         long startMs,
         long updatedMs,
         short version) {
-    /// Of a transaction that an outer one decides about (KIP-939).
+    /// The timeout of a transaction that an external coordinator decides (KIP-939).
     static final int NO_TIMEOUT = Integer.MAX_VALUE;
 
-    /// The transaction version in which producers say first where they write.
+    /// The transaction version in which producers add their partitions explicitly.
     public static final short CLASSIC = 0;
 
-    /// The one that raises the epoch with each end.
+    /// The transaction version that bumps the epoch at each commit or abort.
     public static final short RAISING_EPOCHS = 2;
 
-    /// The last one that a producer is given: one more is left for fencing it.
+    /// The highest epoch that a producer gets. One more is reserved for fencing it.
     static final short LAST_EPOCH = Short.MAX_VALUE - 1;
 
     private static final short NO_EPOCH = RecordBatch.NO_PRODUCER_EPOCH;
@@ -81,7 +81,7 @@ public record Transaction(
                 producerId, (short) 0, NO_EPOCH, NO_ID, NO_ID, timeoutMs, Status.EMPTY, Set.of(), -1, nowMs, (short) 0);
     }
 
-    /// Decided, and its partitions are being told.
+    /// The outcome is decided, and the markers are being written.
     public boolean isEnding() {
         return status == Status.PREPARE_COMMIT || status == Status.PREPARE_ABORT;
     }
@@ -143,8 +143,8 @@ public record Transaction(
                 byVersion);
     }
 
-    /// `newProducerId` is -1 while this one has epochs left. The epoch goes up when `raises`, but for one that is the
-    /// last. Only a producer whose ends raise it goes on with the next one when its transaction was ended for it.
+    /// The prepared state. `newProducerId` is -1 unless the epochs have run out. If `raises`, the epoch is bumped,
+    /// unless it is at its maximum. Only a version 2 producer can recover after its transaction was ended for it.
     Transaction ending(boolean commit, boolean raises, long newProducerId, short byVersion, long nowMs) {
         short last = raises ? NO_EPOCH : lastEpoch;
         return new Transaction(
@@ -161,7 +161,7 @@ public record Transaction(
                 byVersion);
     }
 
-    /// All partitions know.
+    /// The state after all markers are written.
     Transaction ended(long nowMs) {
         boolean moves = nextProducerId != NO_ID;
         return new Transaction(

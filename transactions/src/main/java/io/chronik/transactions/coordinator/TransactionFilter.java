@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidRegularExpression;
 
-/// Which transactions an administrator wants to see; empty lists mean all. `olderThanMs` is negative when the age
-/// does not count.
+/// The filters of ListTransactions. An empty list matches everything, and so does a negative `olderThanMs`.
 public final class TransactionFilter {
     /// Those that are open, or whose end is not known everywhere.
     static final TransactionFilter OPEN = new TransactionFilter(
@@ -38,7 +37,7 @@ public final class TransactionFilter {
         try {
             this.pattern = idPattern.map(Pattern::compile);
         } catch (PatternSyntaxException e) {
-            throw new InvalidRegularExpression("The pattern of transactional ids can't be read: " + e.getMessage());
+            throw new InvalidRegularExpression("The transactional id pattern is invalid: " + e.getMessage());
         }
     }
 

@@ -1,6 +1,6 @@
 package io.chronik.transactions.coordinator;
 
-/// Counts what becomes of transactions and of the markers that end them. Any thread.
+/// Counts the outcomes of transactions, and the markers that end them. Any thread.
 @FunctionalInterface
 public interface TransactionMeter {
     /// For who does not want to know.

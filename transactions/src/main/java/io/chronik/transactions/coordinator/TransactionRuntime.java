@@ -29,10 +29,10 @@ import org.apache.kafka.coordinator.transaction.TransactionCoordinatorRecordSerd
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.jspecify.annotations.Nullable;
 
-/// Puts Kafka's coordinator runtime together for transactions.
+/// Builds Kafka's coordinator runtime for transactions.
 ///
-/// @param events runs the partitions' events
-/// @param executor for work that events leave to others, of which there is none
+/// @param events runs the events of the partitions
+/// @param executor required by the runtime for background work, of which transactions have none
 record TransactionRuntime(
         Function<CoordinatorRuntimeMetrics, CoordinatorEventProcessor> events, ExecutorService executor) {
     private static final String NAME = "transaction-coordinator";

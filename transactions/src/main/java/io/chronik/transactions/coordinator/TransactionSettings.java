@@ -13,12 +13,12 @@ import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.transaction.TransactionLogConfig;
 import org.apache.kafka.coordinator.transaction.TransactionStateManagerConfig;
 
-/// The settings of transactions, under Kafka's names (`transaction.*`, `transactional.id.expiration.ms`).
+/// The transaction settings, under Kafka's names (`transaction.*`, `transactional.id.expiration.ms`).
 ///
-/// @param maxTimeoutMs the longest time-out that a producer may ask for
-/// @param idExpirationMs how long an idle transactional id is remembered
-/// @param expiryCheckMs how often it is looked for such ones
-/// @param twoPhaseCommit whether transactions without a time-out are taken (KIP-939)
+/// @param maxTimeoutMs the longest timeout that a producer may request
+/// @param idExpirationMs how long an idle transactional id is kept
+/// @param expiryCheckMs how often expired ids are removed
+/// @param twoPhaseCommit whether transactions without a timeout are accepted (KIP-939)
 public record TransactionSettings(
         InternalTopic stateTopic,
         int loadBufferBytes,

@@ -27,20 +27,32 @@ import org.apache.kafka.timeline.SnapshotRegistry;
 import org.apache.kafka.timeline.TimelineHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The transactional ids in one partition of `__transaction_state`. Everything runs as an event of that partition, one
-/// after the other. What is written counts from then on for the events that follow; who asked is answered when it is
-/// committed.
+/// The transactional ids in one partition of `__transaction_state`. All methods run as events of that partition,
+/// one at a time.
+///
+/// Invariants:
+///
+/// - Later events see a write at once, but its response waits until it is committed. If the write fails, Kafka's
+///   runtime rolls `transactions` back.
+/// - Markers are sent only after PREPARE_COMMIT or PREPARE_ABORT is committed. Otherwise a new coordinator could
+///   decide the opposite. A write that timed out may still commit, so it is watched until it does or is rolled
+///   back.
+/// - COMPLETE_COMMIT or COMPLETE_ABORT is written only after every partition has committed its marker. Until then,
+///   requests that would change the id wait, so an id never has two transactions in progress.
+/// - Everything can be rebuilt from the log. After a load, markers are sent again for every prepared transaction,
+///   and every open one gets a timer.
+/// - Timers are never cancelled. Each one checks the current state when it fires.
 final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private static final String EXPIRY = "expiry";
     private static final int EXPIRED_AT_ONCE = 1_000;
     private static final long NEXT_EXPIRED_MS = 100;
     private static final long LOOK_MS = 100;
 
-    /// Where this partition's work goes that is not its own.
+    /// The shard's settings and callbacks.
     ///
-    /// @param version the transaction version of the cluster
-    /// @param ending hears of each transaction that is ending, when that is committed
-    /// @param timeOut asks for the transaction of an id to be aborted, because its time is over
+    /// @param version the cluster's transaction version
+    /// @param ending called when a prepared commit or abort is committed to the log
+    /// @param timeOut called to abort a transaction that has timed out
     record Context(
             TransactionSettings settings,
             IntSupplier version,
@@ -55,10 +67,10 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private final Time time;
     private final Context surroundings;
 
-    /// Who waits for the end of an id's transaction, the first ones first.
+    /// The requests that wait for an id's transaction to complete, oldest first.
     private final Map<String, List<CompletableFuture<Void>>> waiting = new HashMap<>();
 
-    /// The newest record that was made here, and what it stands for.
+    /// The latest record that this shard wrote, and the state that it encodes.
     private @Nullable Written written;
 
     private record Written(CoordinatorRecord record, Transaction transaction) {}
@@ -72,7 +84,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         this.surroundings = surroundings;
     }
 
-    /// What became of a question: its answer, or when to ask again.
+    /// The result of a request, or the condition for deciding it again.
     sealed interface Outcome<T> {
         record Decided<T>(T answer) implements Outcome<T> {}
 
@@ -81,9 +93,9 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         record WithProducerId<T>() implements Outcome<T> {}
     }
 
-    // ---- What the log has ----
+    // ---- Replay ----
 
-    /// What was made here is kept as it is: Kafka's records do not say everything.
+    /// A record that this shard wrote is not decoded again, because Kafka's format lacks some of the state.
     @Override
     public void replay(long offset, long producerId, short producerEpoch, CoordinatorRecord record) {
         String id = TransactionRecords.transactionalId(record);
@@ -94,7 +106,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         memory.onChanged(id, before, transaction);
     }
 
-    /// Goes on with what another node has begun.
+    /// Resumes what the previous coordinator left unfinished.
     @Override
     public void onLoaded(CoordinatorMetadataImage image) {
         memory.onLoaded();
@@ -113,11 +125,11 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         waiting.clear();
     }
 
-    // ---- Questions ----
+    // ---- Requests ----
 
     <T> CoordinatorResult<Outcome<T>, CoordinatorRecord> ask(
-            String id, TransactionRequest<T> question, long freshProducerId) {
-        return switch (question.decide(transactions.get(id), freshProducerId, time.milliseconds())) {
+            String id, TransactionRequest<T> request, long freshProducerId) {
+        return switch (request.decide(transactions.get(id), freshProducerId, time.milliseconds())) {
             case Answer<T>(T answer) -> unchanged(new Outcome.Decided<>(answer));
             case Change<T>(Transaction next, T answer) -> write(id, next, new Outcome.Decided<>(answer));
             case EndFirst<T>(Transaction next) -> write(id, next, new Outcome.AskAgain<>(whenEnded(id)));
@@ -151,7 +163,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         return transaction != null && transaction.status() == Transaction.Status.ONGOING;
     }
 
-    /// Whoever asked has been told that it takes too long. But it is in the log, and may be committed at any time.
+    /// The write timed out for its client, but it is in the log and may still be committed.
     private void tellWhenCommitted(String id, Transaction ending) {
         timer.schedule("end of " + id, LOOK_MS, TimeUnit.MILLISECONDS, true, () -> {
             if (!ending.equals(transactions.get(id))) return new CoordinatorResult<>(List.of());
@@ -173,10 +185,10 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         return ended;
     }
 
-    /// All partitions of `ending` know. Nothing happens when it is not the present one any more.
+    /// Every partition of `ending` has its marker. Does nothing if the state has changed since.
     CoordinatorResult<Void, CoordinatorRecord> complete(String id, Transaction ending) {
         if (!ending.equals(transactions.get(id))) return new CoordinatorResult<>(List.of(), (Void) null);
-        // They come back as events behind this one.
+        // The waiting requests are decided again in events that follow this one.
         List<CompletableFuture<Void>> waited = waiting.remove(id);
         if (waited != null) waited.forEach(each -> each.complete(null));
         CompletableFuture<Void> committed = new CompletableFuture<>();
@@ -203,8 +215,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
 
     // ---- Time ----
 
-    /// Nobody ends this watch: when it is over, the transaction may be another one, or the clock may have been set
-    /// back.
+    /// When the timer fires, another transaction may be open, or the clock may have been set back.
     private void watch(String id, Transaction ongoing) {
         if (ongoing.timeoutMs() == Transaction.NO_TIMEOUT) return;
         long restMs = Math.max(1, ongoing.startMs() + ongoing.timeoutMs() - time.milliseconds());
@@ -220,7 +231,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         timer.schedule(EXPIRY, delayMs, TimeUnit.MILLISECONDS, true, this::expire);
     }
 
-    /// Forgets ids that were idle for too long, some at a time.
+    /// Removes expired ids, a limited number at a time.
     private CoordinatorResult<Void, CoordinatorRecord> expire() {
         long oldestMs = time.milliseconds() - surroundings.settings.idExpirationMs();
         List<CoordinatorRecord> forgotten = new ArrayList<>();

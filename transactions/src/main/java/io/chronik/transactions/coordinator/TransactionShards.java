@@ -30,11 +30,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The state machines of one `__transaction_state`, and what they have others do: producer ids, markers, time-outs.
+/// The shards of one incarnation of `__transaction_state`, and their side effects: allocating producer ids, writing
+/// markers, and aborting transactions that time out.
 final class TransactionShards implements CoordinatorShards {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionShards.class);
 
-    /// How long a request waits for the end of a transaction before its producer is told to come again.
+    /// The delay before a failed side effect is retried.
 
     private static final long RETRY_MS = 200;
 
@@ -49,7 +50,7 @@ final class TransactionShards implements CoordinatorShards {
     /// The leader epoch of each partition that is led here.
     private final Map<Integer, Integer> epochs = new ConcurrentHashMap<>();
 
-    /// What the coordinator asks of others. `version` is the transaction version of the cluster.
+    /// What the coordinator needs from its node. `version` is the cluster's transaction version.
     record Services(
             ProducerIds ids, MarkerWriter markers, IntSupplier version, TransactionMeter meter, MemoryPool memory) {
         /// Without a memory limit.
@@ -75,7 +76,7 @@ final class TransactionShards implements CoordinatorShards {
         return new TopicPartition(topic, Utils.abs(id.hashCode()) % ports.partitionCount());
     }
 
-    // ---- What the node tells ----
+    // ---- Leadership and metadata ----
 
     @Override
     public void load(int partition, int leaderEpoch) {
@@ -116,25 +117,24 @@ final class TransactionShards implements CoordinatorShards {
                 .orElse(Double.NaN);
     }
 
-    // ---- Questions ----
+    // ---- Requests ----
 
-    /// Answers when what was decided is committed. Waits no longer than `patienceMs` for the transaction before.
-    <T> CompletableFuture<T> ask(String id, TransactionRequest<T> question, long patienceMs) {
-        return ask(id, question, -1, ports.time().milliseconds() + patienceMs);
+    /// Completes when the decision is committed. Waits at most `patienceMs` for the previous transaction.
+    <T> CompletableFuture<T> ask(String id, TransactionRequest<T> request, long patienceMs) {
+        return ask(id, request, -1, ports.time().milliseconds() + patienceMs);
     }
 
-    private <T> CompletableFuture<T> ask(
-            String id, TransactionRequest<T> question, long freshProducerId, long untilMs) {
+    private <T> CompletableFuture<T> ask(String id, TransactionRequest<T> request, long freshProducerId, long untilMs) {
         return runtime.scheduleWriteOperation(
-                        question.getClass().getSimpleName(),
+                        request.getClass().getSimpleName(),
                         partitionOf(id),
-                        shard -> shard.ask(id, question, freshProducerId))
+                        shard -> shard.ask(id, request, freshProducerId))
                 .thenCompose(outcome -> switch (outcome) {
                     case Outcome.Decided<T>(T answer) -> CompletableFuture.completedFuture(answer);
                     case Outcome.AskAgain<T>(CompletableFuture<Void> when) ->
-                        patiently(when, untilMs).thenCompose(_ -> ask(id, question, freshProducerId, untilMs));
+                        patiently(when, untilMs).thenCompose(_ -> ask(id, request, freshProducerId, untilMs));
                     case Outcome.WithProducerId<T> _ ->
-                        services.ids.next().thenCompose(fresh -> ask(id, question, fresh, untilMs));
+                        services.ids.next().thenCompose(fresh -> ask(id, request, fresh, untilMs));
                 });
     }
 
@@ -143,7 +143,7 @@ final class TransactionShards implements CoordinatorShards {
         TimerTask over = task(
                 Math.max(1, untilMs - ports.time().milliseconds()),
                 () -> when.completeExceptionally(
-                        new ConcurrentTransactionsException("the transaction before is still ending")));
+                        new ConcurrentTransactionsException("the previous transaction is still completing")));
         ports.timer().add(over);
         return when.whenComplete((_, _) -> over.cancel());
     }
@@ -175,7 +175,7 @@ final class TransactionShards implements CoordinatorShards {
 
     // ---- Ending ----
 
-    /// It is decided: has its partitions told, and then writes down that they know.
+    /// The outcome is committed: writes the markers, and then logs the completion.
     private void end(String id, Transaction ending) {
         int partition = partitionOf(id).partition();
         Integer epoch = epochs.get(partition);
@@ -190,22 +190,22 @@ final class TransactionShards implements CoordinatorShards {
         var _ = services.markers.write(end).whenComplete((_, failure) -> {
             if (failure == null) complete(id, ending, end);
             else if (end.isWanted().getAsBoolean())
-                again("The end of a transaction was not told", id, failure, () -> end(id, ending));
+                again("Could not write the markers of a transaction", id, failure, () -> end(id, ending));
         });
     }
 
-    /// Only for the markers of the present leadership: those of an earlier one say nothing of ours, which could come
-    /// after the next transaction has begun, and end it.
+    /// Only the markers of the current leader epoch count. If those of an earlier one completed the transaction,
+    /// ours could arrive after the next transaction has begun, and end it.
     private void complete(String id, Transaction ending, End end) {
         var _ = runtime.scheduleWriteOperation("complete", partitionOf(id), shard -> {
                     if (!end.isWanted().getAsBoolean())
-                        throw new NotCoordinatorException("another leadership has told the partitions");
+                        throw new NotCoordinatorException("the markers were written in an earlier leader epoch");
                     return shard.complete(id, ending);
                 })
                 .whenComplete((_, failure) -> {
                     if (failure == null || !end.isWanted().getAsBoolean()) return;
                     services.meter.increment(Count.ENDS_WAITING);
-                    again("The end of a transaction was not written down", id, failure, () -> {
+                    again("Could not log the completion of a transaction", id, failure, () -> {
                         services.meter.add(Count.ENDS_WAITING, -1);
                         complete(id, ending, end);
                     });
@@ -217,9 +217,9 @@ final class TransactionShards implements CoordinatorShards {
         var _ = ask(id, abort, Transactions.PATIENCE_MS).whenComplete((aborted, failure) -> {
             if (failure == null && aborted) {
                 services.meter.increment(Count.TIMED_OUT);
-                LOG.atInfo().addKeyValue("transactionalId", id).log("Transaction aborted: its time was over");
+                LOG.atInfo().addKeyValue("transactionalId", id).log("Aborted a transaction that timed out");
             } else if (failure != null && !isGone(failure)) {
-                again("A transaction that is too old was not aborted", id, failure, () -> abortTimedOut(id, outdated));
+                again("Could not abort a transaction that timed out", id, failure, () -> abortTimedOut(id, outdated));
             }
         });
     }
@@ -231,7 +231,7 @@ final class TransactionShards implements CoordinatorShards {
     }
 
     private void again(String what, String id, Throwable failure, Runnable work) {
-        LOG.atDebug().addKeyValue("transactionalId", id).setCause(failure).log("{}; it is tried again", what);
+        LOG.atDebug().addKeyValue("transactionalId", id).setCause(failure).log("{}; retrying", what);
         ports.timer().add(task(RETRY_MS, work));
     }
 }

@@ -17,13 +17,13 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /// The transactions that this node coordinates: those of the transactional ids whose partition of
-/// `__transaction_state` it leads. Requests may come on any thread; none blocks.
+/// `__transaction_state` it leads. Any thread may call it, and nothing blocks.
 ///
-/// A change is answered when it is committed. What must wait for the end of the transaction before it waits here
-/// for some seconds, so that producers need not ask again and again. Refusals are the `ApiException` of the error
-/// that the producer is to be told.
+/// A change is acknowledged when it is committed. A request that has to wait for the previous transaction to
+/// complete waits here for a few seconds, so that producers need not retry. A rejected request fails with the
+/// `ApiException` of the error that the producer should get.
 public final class Transactions {
-    /// How long a producer's request waits for the end of the transaction before.
+    /// How long a request waits for the previous transaction to complete.
     public static final long PATIENCE_MS = 5_000;
 
     private final TransactionSettings settings;
@@ -63,16 +63,16 @@ public final class Transactions {
                 ports -> new TransactionShards(ports, settings, services, parts.apply(ports.time())));
     }
 
-    /// What the node tells of elections and images, and closes.
+    /// The node reports elections and metadata to it, and closes it.
     public Coordinator<?> coordinator() {
         return coordinator;
     }
 
-    /// How a producer wants its transactions. `twoPhase`: they have no time-out, and nobody but itself ends them;
-    /// `keepsPrepared`: the one that is open stays (KIP-939).
+    /// The options of InitProducerId. With `twoPhase`, transactions have no timeout and only the producer ends
+    /// them; `keepsPrepared` keeps the open one (KIP-939).
     public record Terms(int timeoutMs, boolean twoPhase, boolean keepsPrepared) {}
 
-    /// A producer begins. `expected` is what it had, when it goes on after an error.
+    /// Starts a producer. `expected` is its previous id and epoch, if it is recovering from an error.
     public CompletableFuture<ProducerAndEpoch> init(String id, Terms terms, @Nullable ProducerAndEpoch expected) {
         if (terms.twoPhase && !settings.twoPhaseCommit()) {
             return refused(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
@@ -84,8 +84,8 @@ public final class Transactions {
         return ask(id, new InitProducer(timeoutMs, expected, (short) version.getAsInt()));
     }
 
-    /// The transaction gets `partitions`, and begins with that. `clientVersion` is the transaction version that the
-    /// producer goes by.
+    /// Adds `partitions`, and starts the transaction if necessary. `clientVersion` is the producer's transaction
+    /// version.
     public CompletableFuture<Void> add(
             String id, ProducerAndEpoch producer, Set<TopicPartition> partitions, short clientVersion) {
         return add(id, producer, partitions, clientVersion, PATIENCE_MS);
@@ -119,7 +119,7 @@ public final class Transactions {
         }));
     }
 
-    /// The answer is what the producer has to say from then on.
+    /// Returns the id and epoch that the producer must use from now on.
     public CompletableFuture<ProducerAndEpoch> end(
             String id, ProducerAndEpoch producer, boolean commit, short clientVersion) {
         return ask(id, new EndTransaction(producer, commit, clientVersion));
@@ -135,7 +135,7 @@ public final class Transactions {
         return call(shards -> shards.allCommitted(filter));
     }
 
-    /// How many are open here, or not ended everywhere. Fails while a part of them is loaded.
+    /// The number of transactions that are open or still completing. Fails while a partition is loading.
     public CompletableFuture<Integer> openCount() {
         return coordinator.started()
                 ? all(TransactionFilter.OPEN).thenApply(Map::size)
@@ -173,7 +173,7 @@ public final class Transactions {
         }
     }
 
-    /// Producers know nothing of the log behind the coordinator: they come again, or look for it again.
+    /// Maps errors of the coordinator's log to errors that make a producer retry or look up its coordinator again.
     private static Throwable ofCoordinator(Throwable failure) {
         return switch (Errors.forException(failure)) {
             case NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, REQUEST_TIMED_OUT, UNKNOWN_TOPIC_OR_PARTITION ->

@@ -1,8 +1,8 @@
-/// The transaction coordinator: a state machine on `__transaction_state`, one entry for each transactional id.
+/// The transaction coordinator: a state machine on `__transaction_state`, with one entry for each transactional id.
 ///
-/// Start reading at [Transactions][io.chronik.transactions.coordinator.Transactions]. What a request comes to is
-/// decided by pure functions on a [Transaction][io.chronik.transactions.coordinator.Transaction]; Kafka's
-/// coordinator runtime replays and commits what they decide.
+/// Start reading at [Transactions][io.chronik.transactions.coordinator.Transactions]. Each request is decided by a
+/// pure function of a [Transaction][io.chronik.transactions.coordinator.Transaction]. `TransactionShard` applies
+/// the decisions, and Kafka's coordinator runtime commits and replays them.
 @NullMarked
 package io.chronik.transactions.coordinator;
 
