@@ -12,8 +12,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
-/// Everything a node knows about the cluster: the state after applying the Raft log up to `appliedIndex`.
-/// Immutable; equal on every node that has applied the same index. Updates share structure with the image before.
+/// The cluster's metadata after applying the Raft log up to `appliedIndex`. It is immutable, and equal on every
+/// node that has applied the same index. Each update shares structure with the previous image.
 public record ClusterImage(
         long appliedIndex,
         PMap<String, TopicImage> topicsByName,
@@ -25,13 +25,13 @@ public record ClusterImage(
         ReplicaIndex replicas,
         SecurityImage security) {
 
-    /// The resource of settings that all nodes share.
+    /// The resource of cluster-wide dynamic configs.
     public static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1, HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), 0);
 
-    /// An image of these parts; where the replicas are is worked out from the topics.
+    /// Derives the replica index from the topics.
     public ClusterImage(
             long appliedIndex,
             PMap<String, TopicImage> topicsByName,
@@ -76,13 +76,13 @@ public record ClusterImage(
         return topic(id.topic()).flatMap(topic -> partition(new TopicIdPartition(topic.id(), id)));
     }
 
-    /// The state after `command`, one index further. Commands come in the order of the log; one that does not fit
-    /// the state breaks an invariant, because whoever decided it had seen this state.
+    /// The image after `command`, at the next index. Commands must come in log order. One that does not fit the
+    /// state violates an invariant, because the controller decided it on this very state.
     public ClusterImage apply(Command command) {
         return CommandApplier.to(this, command).at(appliedIndex + 1);
     }
 
-    /// The same state at another index of the log (Raft's own entries take indices and change nothing here).
+    /// The same state at another index. Raft's control records take indexes without changing the state.
     public ClusterImage at(long index) {
         return new ClusterImage(
                 index, topicsByName, topicsById, nodes, configs, nextProducerId, features, replicas, security);
@@ -96,7 +96,7 @@ public record ClusterImage(
                 .toList();
     }
 
-    /// What was set for `resource` by an operator: no defaults, no inherited values.
+    /// The dynamic configs of `resource`, without defaults or inherited values.
     public Map<String, String> configOf(ConfigResource resource) {
         return settings(resource);
     }

@@ -31,10 +31,10 @@ public sealed interface Command
                 Command.UnfenceNode,
                 Command.UpdateIsr,
                 SecurityCommand {
-    /// Changes nothing; takes a place in the log.
+    /// Changes nothing, but takes an index in the log.
     record Noop() implements Command {}
 
-    /// A new topic with its first partitions (partition i is `partitions.get(i)`) and what its creator configured.
+    /// Creates a topic with its first partitions (partition i is `partitions.get(i)`) and its configs.
     record CreateTopic(String name, Uuid id, List<PartitionImage> partitions, SortedMap<String, String> configs)
             implements Command {
         public CreateTopic {
@@ -50,11 +50,11 @@ public sealed interface Command
         }
     }
 
-    /// The topic, its partitions and its configuration are gone.
+    /// Deletes a topic with its partitions and configs.
     record DeleteTopic(Uuid topicId) implements Command {}
 
-    /// What an operator sets (`set`) and goes back to the default for (`removed`), for one topic, group or node;
-    /// a BROKER resource without a name means every node.
+    /// Sets and removes dynamic configs of one topic, group or node. A BROKER resource with an empty name is the
+    /// cluster-wide default.
     record SetConfig(ConfigResource resource, SortedMap<String, String> set, List<String> removed) implements Command {
         public SetConfig {
             set = sorted(set);
@@ -62,29 +62,30 @@ public sealed interface Command
         }
     }
 
-    /// Producer ids below `nextProducerId` belong to somebody; the last block to `nodeId` in its registration
+    /// All producer ids below `nextProducerId` are allocated. The last block went to `nodeId` in its registration
     /// `nodeEpoch`.
     record AllocateProducerIds(int nodeId, long nodeEpoch, long nextProducerId) implements Command {}
 
     /// A node registers, for the first time or again with a larger epoch.
     record AddNode(NodeImage node) implements Command {}
 
-    /// The node is no member any more. `epoch` is that of the registration that ends.
+    /// Unregisters a node. `epoch` is that of the registration that ends.
     record RemoveNode(int nodeId, long epoch) implements Command {}
 
-    /// The node is not alive: it may lead nothing.
+    /// Fences a node that is presumed dead, so that it may not lead.
     record FenceNode(int nodeId, long epoch) implements Command {}
 
-    /// The node is alive and has the metadata up to its registration: it may lead.
+    /// Unfences a node that is alive and has caught up to its registration, so that it may lead.
     record UnfenceNode(int nodeId, long epoch) implements Command {}
 
-    /// The node stops in order: it leads what it leads until others do, and nothing new.
+    /// Begins a controlled shutdown. The node gets no new leaderships, and keeps its current ones until they have
+    /// moved.
     record BeginShutdown(int nodeId, long epoch) implements Command {}
 
-    /// The node's replicas move to other nodes, or stay again.
+    /// Starts or cancels moving all replicas off a node.
     record DrainNode(int nodeId, boolean draining) implements Command {}
 
-    /// Nodes have the metadata up to these indexes on their disks.
+    /// Records the metadata index that each node has on its disk.
     record RecordNodeIndexes(List<NodeIndex> nodes) implements Command {
         public RecordNodeIndexes {
             nodes = List.copyOf(nodes);
@@ -93,13 +94,13 @@ public sealed interface Command
         public record NodeIndex(int nodeId, long epoch, long index) {}
     }
 
-    /// What the cluster as a whole may use; level 0 is none of it.
+    /// Finalizes a feature level. Level 0 disables the feature.
     record SetFeature(String name, short level) implements Command {}
 
-    /// The partition has exactly this state: replicas too, so this is how a partition moves.
+    /// Replaces a partition's whole state, including its replicas. Reassignments use it.
     record AssignPartition(Uuid topicId, int partition, PartitionImage state) implements Command {}
 
-    /// Elections, of many partitions in one command.
+    /// The leader elections of many partitions.
     record SetPartitionLeader(List<TopicElections> topics) implements Command {
         public SetPartitionLeader {
             topics = List.copyOf(topics);
@@ -112,8 +113,8 @@ public sealed interface Command
         }
     }
 
-    /// One partition's new leader ([PartitionImage#NO_LEADER] for none) with the ISR and epochs that go with it.
-    /// `unclean`: the leader was not in sync, so records that were acknowledged may be lost.
+    /// One partition's new leader ([PartitionImage#NO_LEADER] for none), with its ISR and epochs. `unclean` means
+    /// that the leader was not in the ISR, so acknowledged records may be lost.
     record Election(
             int partition, int leader, List<Integer> isr, int leaderEpoch, int partitionEpoch, boolean unclean) {
         public Election {
@@ -121,7 +122,7 @@ public sealed interface Command
         }
     }
 
-    /// The leader of `leaderEpoch` found that these replicas are in sync.
+    /// An ISR change that the leader of `leaderEpoch` requested.
     record UpdateIsr(Uuid topicId, int partition, List<Integer> isr, int leaderEpoch, int partitionEpoch)
             implements Command {
         public UpdateIsr {

@@ -7,7 +7,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.pcollections.PMap;
 import org.pcollections.PVector;
 
-/// The one apply path: what each command does to the image. Deterministic.
+/// Applies a command to the image. It is deterministic, and the only way that an image changes.
 final class CommandApplier {
     private CommandApplier() {}
 

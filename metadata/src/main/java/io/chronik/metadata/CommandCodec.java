@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/// Commands as they stand in the metadata log and its snapshots: one compact JSON object each, on one line.
+/// Encodes commands for the metadata log and its snapshots, each as one line of compact JSON:
 ///
 ///     {"type":"DeleteTopic","version":1,"topicId":"…"}
 ///
-/// `type` is the stable name of the command and `version` that of its fields. A reader that doesn't know one of them,
-/// or any field, fails ([MalformedCommand]). Stateless, any thread.
+/// `type` is the command's stable name, and `version` the version of its fields. Decoding fails with
+/// [MalformedCommand] on an unknown type, version or field. Stateless.
 public final class CommandCodec {
     private static final JsonFactory JSON = JsonFactories.create();
 
@@ -37,7 +37,7 @@ public final class CommandCodec {
         return bytes.toByteArray();
     }
 
-    /// As it is encoded but for its secrets, for people.
+    /// The encoded command with its secrets hidden, for display.
     public static String text(Command command) {
         return new String(encode(command, true), StandardCharsets.UTF_8);
     }

@@ -4,17 +4,16 @@ import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Which fields each command has on disk. Reading and writing stand side by side, one pair per command.
+/// The stored fields of each command, with its reader and writer side by side.
 ///
-/// Each command has versions of its own. It is written in the lowest one that can say it, so that a node of an
-/// older release stops at what it can't know and at nothing else; it is read in every version there was.
+/// Each command has its own versions. It is written in the lowest version that can express it, so that a node of an
+/// older release fails only on what it really cannot understand. Every version that ever existed can be read.
 final class CommandFormat {
 
     private CommandFormat() {}
 
-    /// From which of the [MetadataVersions] on `command` is known, as it is written. A release that adds a command, or
-    /// a
-    /// version of one, gives it the next level here.
+    /// The [metadata version][MetadataVersions] that `command` requires, in the form in which it is written. A
+    /// release that adds a command, or a version of one, assigns it the next metadata version here.
     static int level(Command command) {
         if (command instanceof SecurityCommand) return MetadataVersions.SECURITY;
         return switch (version(command)) {

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// The named fields of one JSON object, each taken at most once; what is left at the [end][#end] is malformed.
-/// The counterpart of [FieldWriter].
+/// Reads the named fields of one JSON object, each at most once. A field that is left at the [end][#end] is an
+/// error. The counterpart of [FieldWriter].
 final class FieldReader {
     private final Map<String, Object> fields;
 
@@ -30,7 +30,7 @@ final class FieldReader {
         return read;
     }
 
-    /// Nothing is left: a field this version doesn't know would be lost silently.
+    /// Fails if a field was not read, because it would otherwise be lost silently.
     void end() {
         if (!fields.isEmpty()) throw new MalformedCommand("unknown fields " + fields.keySet());
     }

@@ -14,7 +14,7 @@ final class FieldWriter {
     private final JsonGenerator json;
     private final boolean forPeople;
 
-    /// @param forPeople secrets are not shown
+    /// @param forPeople whether to hide secrets
     FieldWriter(JsonGenerator json, boolean forPeople) {
         this.json = json;
         this.forPeople = forPeople;

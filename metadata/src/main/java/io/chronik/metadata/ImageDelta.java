@@ -13,13 +13,16 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// What commands have changed, gathered while applying them, so that who follows the image need not compare all of
-/// it.
+/// What a run of commands has changed. It is collected while they are applied, so that listeners need not compare
+/// whole images.
 ///
-/// `topics`: created, changed or deleted. `partitions`: of those, the topics that were there before and of which
-/// only these partitions changed. `nodes`: registered, changed or removed. `configs`: whose settings changed.
-/// `security`: whether anything of [ClusterImage#security] did.
-/// `everything`: a state came as a whole; then the rest names all that either image has.
+/// @param topics the topics that were created, changed or deleted
+/// @param partitions for existing topics in which only some partitions changed, those partitions
+/// @param nodes the nodes that were registered, changed or removed
+/// @param configs the resources whose configs changed
+/// @param security whether anything in [ClusterImage#security] changed
+/// @param everything whether the image was replaced as a whole; the other components then list all that either
+///     image has
 public record ImageDelta(
         ClusterImage before,
         ClusterImage after,
@@ -30,7 +33,7 @@ public record ImageDelta(
         boolean security,
         boolean everything) {
 
-    /// A change to `after` of which nothing is known but the two states. Costs as much as both have.
+    /// The delta between two images without the commands in between. Its cost is proportional to their sizes.
     public static ImageDelta whole(ClusterImage before, ClusterImage after) {
         SortedSet<Uuid> topics = new TreeSet<>(before.topicsById().keySet());
         topics.addAll(after.topicsById().keySet());
@@ -41,7 +44,7 @@ public record ImageDelta(
         return new ImageDelta(before, after, topics, Map.of(), nodes, configs, true, true);
     }
 
-    /// The changed partitions of one of `topics`, as far as it has them after the change; in order.
+    /// The changed partitions of one of `topics` that exist after the change, in order.
     public Collection<Integer> partitionsOf(Uuid topic) {
         SortedSet<Integer> known = partitions.get(topic);
         if (known != null) return known;
@@ -50,7 +53,7 @@ public record ImageDelta(
         return IntStream.range(0, count).boxed().toList();
     }
 
-    /// Applies commands one after the other and notes what they touch. One thread.
+    /// Applies commands one by one and records what they touch. Used by one thread.
     public static final class Builder {
         private final ClusterImage before;
         private final SortedSet<Uuid> topics = new TreeSet<>();
@@ -113,7 +116,7 @@ public record ImageDelta(
             }
         }
 
-        /// A topic and its settings begin or end.
+        /// A topic is created or deleted, with its configs.
         private void whole(Uuid topic, String name) {
             topics.add(topic);
             partitions.remove(topic);

@@ -4,7 +4,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// A fingerprint of the state: nodes that have applied the same index have the same one.
+/// A fingerprint of an image. Nodes that have applied the same index have the same digest.
 public final class ImageDigest {
     private ImageDigest() {}
 

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// An image as the commands that build it from nothing. Their order and text are a function of the state alone, so
-/// equal images give equal snapshots on every node.
+/// Converts an image into the commands that rebuild it from the empty one. Their order and content depend only on
+/// the state, so equal images give equal snapshots on every node.
 public final class ImageSnapshot {
     private static final Comparator<ConfigResource> BY_TYPE_AND_NAME =
             Comparator.comparing(ConfigResource::type).thenComparing(ConfigResource::name);
@@ -18,8 +18,8 @@ public final class ImageSnapshot {
 
     private ImageSnapshot() {}
 
-    /// Gives the commands one by one: replayed on [ClusterImage#EMPTY] they make an image equal to `image` but for
-    /// the index, which the snapshot's own header carries.
+    /// Replayed on [ClusterImage#EMPTY], the commands produce an image equal to `image` except for the index, which
+    /// is in the snapshot's header.
     public static void write(ClusterImage image, Consumer<Command> out) {
         new TreeMap<>(image.features()).forEach((name, level) -> out.accept(new Command.SetFeature(name, level)));
         new TreeMap<>(image.nodes()).values().forEach(node -> out.accept(new Command.AddNode(node)));
@@ -39,7 +39,7 @@ public final class ImageSnapshot {
         SecuritySnapshot.write(image.security(), out);
     }
 
-    /// A topic of any size as commands small enough for one record of the log each.
+    /// Splits the creation of a topic of any size into commands that each fit in one record of the log.
     public static void create(
             String name,
             Uuid id,
@@ -51,7 +51,7 @@ public final class ImageSnapshot {
         add(id, first, partitions.subList(first, partitions.size()), out);
     }
 
-    /// Partitions behind the last one, `firstPartition - 1`, likewise.
+    /// The same for partitions that are added from `firstPartition` on.
     public static void add(Uuid id, int firstPartition, List<PartitionImage> partitions, Consumer<Command> out) {
         for (int i = 0; i < partitions.size(); i += MAX_PARTITIONS_PER_COMMAND) {
             int end = Math.min(partitions.size(), i + MAX_PARTITIONS_PER_COMMAND);

@@ -1,7 +1,7 @@
 package io.chronik.metadata;
 
-/// Bytes of the metadata log or a snapshot that are not a command this version knows. Not skipped: a node that left
-/// out a change would differ from the others for ever.
+/// The metadata log or a snapshot contains something that this release cannot decode. It is never skipped, because
+/// a node that missed a change would diverge from the others for good.
 public final class MalformedCommand extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

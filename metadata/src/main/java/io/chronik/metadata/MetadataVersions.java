@@ -3,21 +3,22 @@ package io.chronik.metadata;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/// Which commands a release knows: a *level* goes up by one when a release adds a command, or a version of one, or
-/// something else that all nodes must know. The cluster is at one level, the feature [#FEATURE], until an operator
-/// raises it (UpdateFeatures): then every node has to know what the new level brings, and nothing of it is written
-/// before. So nodes can be replaced one after the other by those of a newer release, and back, as long as the level
-/// is not raised.
+/// The metadata versions that a release supports. The version increases when a release adds a command, a version of
+/// a command, or anything else that all nodes must understand.
 ///
-/// `levelOf` tells from which level on a command is known, as it is written.
+/// A cluster stays at its finalized version, the feature [#FEATURE], until an operator raises it with
+/// UpdateFeatures. That requires all nodes to support the new version, and nothing of it is written earlier. So
+/// nodes can be upgraded one by one, and rolled back, as long as the version has not been raised.
+///
+/// @param requiredVersion the version that a command requires, in the form in which it is written
 public record MetadataVersions(Supported supported, ToIntFunction<Command> requiredVersion) {
     public static final String FEATURE = "chronik.metadata.version";
 
-    /// In force in a cluster that never raised it.
+    /// The version of a cluster that has never raised it.
     public static final short FIRST = 1;
 
-    /// It brings no command, but logs that know which transactions are open in them. A node without it would take
-    /// their records for committed.
+    /// Adds no command, but logs that track open transactions. An older node would treat their records as
+    /// committed.
     public static final short TRANSACTIONS = 2;
 
     /// Credentials, ACLs, delegation tokens and quotas.
@@ -26,7 +27,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final MetadataVersions OF_THIS_RELEASE =
             new MetadataVersions(new Supported(FIRST, SECURITY), CommandFormat::level);
 
-    /// The levels that a node can be at.
+    /// The range of versions that a node supports.
     public record Supported(short oldest, short newest) {
         public static final Supported FIRST_ONLY = new Supported(FIRST, FIRST);
 
@@ -44,14 +45,14 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         return image.features().getOrDefault(FEATURE, FIRST);
     }
 
-    /// @throws UnsupportedVersionException when some node of the cluster may not know `command`
+    /// @throws UnsupportedVersionException if `command` requires a newer version than the cluster's
     public void check(Command command, ClusterImage image) {
-        short inForce = finalized(image);
+        short finalized = finalized(image);
         int needed = requiredVersion.applyAsInt(command);
-        if (needed <= inForce) return;
+        if (needed <= finalized) return;
         throw new UnsupportedVersionException(
                 command.getClass().getSimpleName() + " needs metadata version " + needed + " ("
-                        + FEATURE + "); the cluster is at version " + inForce
+                        + FEATURE + "); the cluster is at version " + finalized
                         + ". When all nodes run this release, upgrade the metadata version: kafka-features"
                         + " --bootstrap-server HOST:PORT upgrade --feature " + FEATURE + "=" + needed);
     }

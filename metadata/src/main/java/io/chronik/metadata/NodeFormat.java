@@ -1,6 +1,6 @@
 package io.chronik.metadata;
 
-/// A node's registration as fields.
+/// The stored fields of a node's registration.
 final class NodeFormat {
     private NodeFormat() {}
 
@@ -41,7 +41,7 @@ final class NodeFormat {
         return new MetadataVersions.Supported((short) oldest, (short) newest);
     }
 
-    /// As nodes were written before they had states.
+    /// Version 1 had no node states.
     static NodeImage readV1(FieldReader in) {
         return new NodeImage(
                 in.int32("nodeId"),

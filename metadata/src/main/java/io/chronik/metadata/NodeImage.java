@@ -6,9 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A registered node.
 ///
-/// `epoch` is new with each registration and only goes up. `directoryId` is the disk and `incarnationId` the
-/// process that registered. `draining`: its replicas move to other nodes, and it gets no new ones. `reportedIndex`
-/// is an index of the metadata that this disk once held for sure. `levels`: which commands its release knows.
+/// @param epoch increases with each registration
+/// @param directoryId identifies the disk
+/// @param incarnationId identifies the process that registered
+/// @param draining whether its replicas are being moved to other nodes; it gets no new ones
+/// @param reportedIndex a metadata index that this disk is known to have held
+/// @param metadataVersions the metadata versions that its release supports
 public record NodeImage(
         int id,
         long epoch,
@@ -22,10 +25,11 @@ public record NodeImage(
         MetadataVersions.Supported metadataVersions) {
 
     public enum State {
-        /// Not known to live: it leads nothing and joins no ISR.
+        /// Not known to be alive. It leads nothing and joins no ISR.
         FENCED,
         ACTIVE,
-        /// It lives and serves what it leads until that has moved, but gets nothing more.
+        /// In controlled shutdown. It serves its partitions until their leadership has moved, and gets no new
+        /// ones.
         SHUTTING_DOWN
     }
 
@@ -33,7 +37,7 @@ public record NodeImage(
         endpoints = List.copyOf(endpoints);
     }
 
-    /// A node that knows what every release does.
+    /// A node that supports only the first metadata version.
     public NodeImage(
             int id,
             long epoch,
@@ -57,7 +61,7 @@ public record NodeImage(
                 MetadataVersions.Supported.FIRST_ONLY);
     }
 
-    /// A node as version 1 of the commands knew it.
+    /// A node as version 1 of the commands described it.
     public NodeImage(
             int id, long epoch, Uuid directoryId, List<Endpoint> endpoints, @Nullable String rack, boolean fenced) {
         this(id, epoch, directoryId, Uuid.ZERO_UUID, endpoints, rack, fenced ? State.FENCED : State.ACTIVE, false, 0);
@@ -72,12 +76,12 @@ public record NodeImage(
         return state == State.ACTIVE;
     }
 
-    /// Whether leaders may take it into their ISR.
+    /// Whether leaders may add it to their ISR.
     public boolean mayJoinIsr() {
         return state == State.ACTIVE;
     }
 
-    /// Whether new replicas are put here by choice.
+    /// Whether replica placement chooses this node.
     public boolean takesReplicas() {
         return state == State.ACTIVE && !draining;
     }

@@ -2,9 +2,10 @@ package io.chronik.metadata;
 
 import java.util.List;
 
-/// A partition's state as fields. What follows from the replicas, as for every new partition, is left out:
-/// the ISR is all replicas, the leader is the first of them, epochs are 0. That keeps a topic of 100,000 partitions
-/// below the largest batch of the log. `adding`, `removing`, `uncleanEpoch` and `unclean` are of version 2.
+/// The stored fields of a partition. Values that follow from the replicas, as in every new partition, are omitted:
+/// the ISR is all replicas, the leader is the first of them, and the epochs are 0. That keeps a topic of 100,000
+/// partitions below the log's largest batch. `adding`, `removing`, `uncleanEpoch` and `unclean` were added in
+/// version 2.
 final class PartitionFormat {
     private PartitionFormat() {}
 

@@ -2,12 +2,14 @@ package io.chronik.metadata;
 
 import java.util.List;
 
-/// Who holds a partition. `replicas` in order of preference; `isr` a subset of it, empty only when every replica
-/// that had the data lost it. While the partition moves, `replicas` are those it moves to, followed by those of
-/// `removing` that it moves away from; `adding` are the ones among the former that it moves to.
+/// The assignment and leadership of a partition.
 ///
-/// `leaderEpoch` goes up with every election, `partitionEpoch` with every change of this record. `uncleanEpoch` is
-/// the leader epoch of the last election outside of the ISR, or [#NEVER].
+/// @param replicas in order of preference. During a reassignment: the target replicas, followed by `removing`
+/// @param adding the target replicas that the partition did not have before
+/// @param isr a subset of `replicas`, which is empty only if every replica that had the data has lost it
+/// @param leaderEpoch increases with every election
+/// @param partitionEpoch increases with every change of this record
+/// @param uncleanEpoch the leader epoch of the last unclean election, or [#NEVER]
 public record PartitionImage(
         List<Integer> replicas,
         List<Integer> adding,
@@ -27,12 +29,12 @@ public record PartitionImage(
         isr = isr.equals(replicas) ? replicas : List.copyOf(isr);
     }
 
-    /// A partition that stays where it is and was never led by a replica out of sync.
+    /// A partition without a reassignment that has never had an unclean election.
     public PartitionImage(List<Integer> replicas, List<Integer> isr, int leader, int leaderEpoch, int partitionEpoch) {
         this(replicas, List.of(), List.of(), isr, leader, leaderEpoch, partitionEpoch, NEVER);
     }
 
-    /// A partition that begins: all epochs 0, led by the first in-sync replica.
+    /// A new partition: all epochs are 0, and the first ISR member leads.
     public static PartitionImage fresh(List<Integer> replicas, List<Integer> isr) {
         return new PartitionImage(replicas, isr, isr.getFirst(), 0, 0);
     }

@@ -9,9 +9,9 @@ import org.apache.kafka.common.Uuid;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
-/// How many replicas of which topic each node has. Follows from the topics; it is here so that what happens to a
-/// node need not look at all of them. A count per topic, not the partitions themselves: almost as quick to use, and
-/// a hundredth of the memory.
+/// How many replicas of each topic each node has. It is derived from the topics, so that a node's state change need
+/// not scan all of them. It keeps a count per topic instead of the partitions, which is almost as fast and takes a
+/// hundredth of the memory.
 public record ReplicaIndex(PMap<Integer, PMap<Uuid, Integer>> counts) {
     static final ReplicaIndex EMPTY = new ReplicaIndex(HashTreePMap.empty());
 
@@ -37,7 +37,7 @@ public record ReplicaIndex(PMap<Integer, PMap<Uuid, Integer>> counts) {
         return of(node).getOrDefault(topic, 0);
     }
 
-    /// Also with these, new partitions.
+    /// Adds new partitions.
     ReplicaIndex with(Uuid topic, List<PartitionImage> partitions) {
         Map<Integer, Integer> added = new HashMap<>();
         for (PartitionImage partition : partitions) {
@@ -60,7 +60,7 @@ public record ReplicaIndex(PMap<Integer, PMap<Uuid, Integer>> counts) {
         return new ReplicaIndex(changed);
     }
 
-    /// A partition of the topic is held by `after` and no more by `before`.
+    /// A partition of the topic has moved from the replicas `before` to `after`.
     ReplicaIndex moved(Uuid topic, List<Integer> before, List<Integer> after) {
         ReplicaIndex index = this;
         for (int node : after) {

@@ -12,16 +12,16 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/// Changes of who may log in and what each may do. All of them came with [MetadataVersions#SECURITY].
+/// Changes to credentials, ACLs, delegation tokens and quotas. All require [MetadataVersions#SECURITY].
 public sealed interface SecurityCommand extends Command {
     int MAX_ACLS = 1_000;
 
-    /// The user can log in with what these keys were made of, and no other password, by this mechanism.
+    /// Sets the user's SCRAM credential for one mechanism, replacing any previous one.
     record SetCredential(String user, ScramMechanism mechanism, ScramKeys keys) implements SecurityCommand {}
 
     record RemoveCredential(String user, ScramMechanism mechanism) implements SecurityCommand {}
 
-    /// Rules in commands of a bounded length.
+    /// Splits ACLs into commands of bounded size.
     static List<Command> ofAcls(List<AclBinding> acls, Function<List<AclBinding>, Command> command) {
         List<Command> commands = new ArrayList<>();
         for (int i = 0; i < acls.size(); i += MAX_ACLS) {
@@ -42,12 +42,12 @@ public sealed interface SecurityCommand extends Command {
         }
     }
 
-    /// A new token, or one that is there with another end.
+    /// Creates a token, or changes its expiry time.
     record SetToken(DelegationToken token) implements SecurityCommand {}
 
     record RemoveToken(String id) implements SecurityCommand {}
 
-    /// What is set and what is removed for one user, client, address or default.
+    /// Sets and removes the quotas of one user, client id, IP address or default.
     record SetQuotas(ClientQuotaEntity entity, SortedMap<String, Double> set, List<String> removed)
             implements SecurityCommand {
         public SetQuotas {

@@ -4,7 +4,7 @@ import io.chronik.base.Invariant;
 import io.chronik.metadata.security.SecurityImage;
 import org.apache.kafka.clients.admin.ScramMechanism;
 
-/// What each [SecurityCommand] does to the image.
+/// Applies a [SecurityCommand] to the security part of the image.
 final class SecurityCommandApplier {
     private SecurityCommandApplier() {}
 

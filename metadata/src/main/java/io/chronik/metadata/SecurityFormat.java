@@ -81,7 +81,7 @@ final class SecurityFormat {
     private static SecretBytes secret(FieldReader in, String name) {
         try {
             return SecretBytes.ofBase64(in.string(name));
-        } catch (IllegalArgumentException _) { // its message may show what stands there
+        } catch (IllegalArgumentException _) { // its message may quote the secret
             throw new MalformedCommand("field " + name + " is not Base64");
         }
     }

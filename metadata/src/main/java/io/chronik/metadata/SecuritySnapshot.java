@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/// A [SecurityImage] as the commands that build it from nothing, in an order that its content alone decides.
+/// Converts a [SecurityImage] into the commands that rebuild it, in an order that depends only on its content.
 final class SecuritySnapshot {
     private static final Comparator<AclBinding> BY_CONTENT = Comparator.<AclBinding, String>comparing(
                     acl -> acl.pattern().name())
@@ -36,7 +36,7 @@ final class SecuritySnapshot {
                         new SecurityCommand.SetQuotas(entry.getKey(), new TreeMap<>(entry.getValue()), List.of())));
     }
 
-    /// Names are told apart from each other and from defaults by their lengths.
+    /// Length prefixes distinguish names from each other and from defaults.
     private static String order(ClientQuotaEntity entity) {
         StringBuilder text = new StringBuilder();
         for (Map.Entry<String, String> part : new TreeMap<>(entity.entries()).entrySet()) {

@@ -1,6 +1,9 @@
-/// What is decided about the cluster: [commands][io.chronik.metadata.Command] that Raft replicates, the
-/// [image][io.chronik.metadata.ClusterImage] that they build on every node, and the controller's decisions.
-/// Pure: no threads, sockets, files, system clock or randomness; ids, epochs and times are arguments.
+/// The cluster's metadata: the [Command]s that Raft replicates, the [ClusterImage] that they build on every node,
+/// and their format on disk. The module is pure: it has no threads, sockets, files, clock or randomness, so ids,
+/// epochs and times are arguments.
+///
+/// Start reading at [Command], then [CommandApplier] and [CommandFormat]. The decisions that produce commands are
+/// in `controller`, and the catalog of settings is in `config`.
 @NullMarked
 package io.chronik.metadata;
 

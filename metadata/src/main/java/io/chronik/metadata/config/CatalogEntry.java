@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 
-/// One row of a table: the key, and what is done with it.
+/// One row of a settings table: the key, its valid values, and how Chronik treats it.
 record CatalogEntry(ConfigKey key, ValueRule rule, UpdateMode updateMode, Treatment treatment) {
 
     /// What is wrong with `value`, and what to write instead, as a sentence without a full stop.
@@ -32,7 +32,8 @@ record CatalogEntry(ConfigKey key, ValueRule rule, UpdateMode updateMode, Treatm
         if (key.type() == ConfigDef.Type.CLASS) return Optional.empty(); // A name; nothing is ever loaded.
         try {
             ConfigDef.parseType(key.name(), value, key.type());
-            // Kafka's parser also passes over control characters around a number; nobody who reads the value does.
+            // Kafka's parser skips control characters around a number, but the code that later reads the value
+            // does not.
             boolean readable = hasValue(value) && value.strip().equals(value.trim());
             return readable || !isNumber() ? Optional.empty() : Optional.of(wantedType());
         } catch (ConfigException e) {
@@ -47,7 +48,7 @@ record CatalogEntry(ConfigKey key, ValueRule rule, UpdateMode updateMode, Treatm
         };
     }
 
-    /// An empty list or text has nothing that a range could be asked about, but a rule on names applies to it.
+    /// A range does not apply to an empty list or string, but a rule about allowed names does.
     private boolean hasValue(String value) {
         return !value.isBlank() || rule instanceof ValueRule.NotEmpty || rule instanceof ValueRule.OneOf;
     }

@@ -4,9 +4,11 @@ import java.util.List;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
 
-/// One setting. `synonyms` are the broker keys that give a topic setting its default, strongest first
-/// (for `retention.ms`: log.retention.ms, log.retention.minutes, log.retention.hours).
-/// `honoured` is false for names that Kafka has and Chronik stores, shows, and otherwise ignores.
+/// The definition of one setting.
+///
+/// @param synonyms the broker settings that provide a topic setting's default, in order of precedence. For
+///     `retention.ms` they are log.retention.ms, log.retention.minutes and log.retention.hours
+/// @param honoured false for Kafka settings that Chronik stores and describes, but otherwise ignores
 public record ConfigKey(
         String name,
         ConfigDef.Type type,

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Names for the same thing: the node's settings that give a topic or a group its default, strongest first, and node
-/// settings of one meaning in several units.
+/// The synonyms of settings, in order of precedence: the node settings that provide a topic's or group's default,
+/// and node settings that differ only in their unit.
 final class ConfigSynonyms {
     private static final List<String> RETENTION =
             List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");

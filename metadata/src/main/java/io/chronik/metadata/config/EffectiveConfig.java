@@ -18,11 +18,11 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
-/// Answers what is in force on one node for topics, groups and the node itself. The strongest layer wins: the topic's
-/// or group's own value, the node's dynamic value, the dynamic value for all nodes, the node's configuration,
-/// the default. Immutable, any thread; it reads one image, so its answers fit together.
+/// Resolves the effective configs of topics, groups and one node. In order of precedence, the layers are: the
+/// topic's or group's own value, the node's dynamic value, the cluster-wide dynamic value, the node's static value,
+/// and the default. It is immutable and reads a single image, so its results are consistent with each other.
 public final class EffectiveConfig {
-    /// With so many replicas an acknowledged record is on two disks, unless somebody says otherwise.
+    /// From this replication factor on, `min.insync.replicas` defaults to 2.
     private static final int REPLICAS_FOR_TWO_IN_SYNC = 3;
 
     private static final Pattern OF_LISTENER = Pattern.compile("listener\\.name\\.[^.]+\\.([^.]+\\.)(.+)");
@@ -33,7 +33,7 @@ public final class EffectiveConfig {
     private final Map<String, String> dynamicAllNodes;
     private final Map<String, String> staticNode;
 
-    /// `staticNode` is what the node `nodeId` was started with, by Kafka's names.
+    /// `staticNode` is the static configuration of the node `nodeId`, by Kafka's names.
     public EffectiveConfig(ConfigCatalog catalog, ClusterImage image, int nodeId, Map<String, String> staticNode) {
         this.catalog = catalog;
         this.image = image;
@@ -65,7 +65,7 @@ public final class EffectiveConfig {
         return settings;
     }
 
-    /// The settings that have a dynamic value for all nodes, sorted by name; nothing else is known of other nodes.
+    /// The settings that have a cluster-wide dynamic value, sorted by name.
     public List<EffectiveSetting> allNodes() {
         List<EffectiveSetting> settings = new ArrayList<>();
         for (ConfigKey key : catalog.keys(ConfigResource.Type.BROKER)) {
@@ -78,18 +78,18 @@ public final class EffectiveConfig {
         return settings;
     }
 
-    /// The value in force of a setting of the topic `name`; empty when the setting has none.
+    /// The effective value of a setting of the topic `name`. Empty if it has none.
     public Optional<String> topicValue(String name, String setting) {
         return value(new ConfigResource(ConfigResource.Type.TOPIC, name), setting);
     }
 
-    /// The value in force of a setting of this node; empty when the setting has none.
+    /// The effective value of a setting of this node. Empty if it has none.
     public Optional<String> nodeValue(String setting) {
         return catalog.find(ConfigResource.Type.BROKER, setting)
                 .map(key -> nodeSetting(key).value());
     }
 
-    /// The value that a topic or group would have of `setting`, which exists, if `own` were its own settings.
+    /// The value that `setting`, which must exist, would have for a topic or group whose own configs were `own`.
     public String valueIf(ConfigResource.Type type, Map<String, String> own, String setting) {
         ConfigKey key = catalog.find(type, setting)
                 .orElseThrow(() -> new IllegalArgumentException("no such setting: " + setting));
@@ -145,7 +145,7 @@ public final class EffectiveConfig {
                 .isPresent();
     }
 
-    /// As the creator of the topic, or who moved it last, wanted it.
+    /// The replication factor that the topic was created with, or last reassigned to.
     private static int replicationFactor(TopicImage topic) {
         if (topic.partitions().isEmpty()) return 0;
         PartitionImage first = topic.partitions().getFirst();
@@ -155,7 +155,8 @@ public final class EffectiveConfig {
     private EffectiveSetting nodeSetting(ConfigKey key) {
         List<Synonym> found = new ArrayList<>();
         collectFromNode(found, key.synonyms());
-        // Stronger names of the same thing do not decide what this one is: `log.retention.hours` stays what was set.
+        // A synonym with higher precedence does not change this setting's own value, such as
+        // `log.retention.hours`.
         while (!found.isEmpty() && !found.getFirst().name().equals(key.name())) found.removeFirst();
         if (found.isEmpty())
             return new EffectiveSetting(key, shown(key, key.defaultValue()), ConfigSource.DEFAULT_CONFIG, List.of());

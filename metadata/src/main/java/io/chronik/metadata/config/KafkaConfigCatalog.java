@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// The settings of Kafka 4.4, and Chronik's own under `chronik.`: from tables that are read when a kind of resource is
-/// first asked for, because a start needs only those of the node. Immutable, any thread.
+/// The settings of Kafka 4.4, plus Chronik's own under `chronik.`. The table of each resource type is loaded on
+/// first use, because startup needs only the node's. Immutable.
 public final class KafkaConfigCatalog implements ConfigCatalog {
     @Override
     public Optional<ConfigKey> find(ConfigResource.Type type, String name) {
@@ -32,7 +32,7 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
         return Collections.unmodifiableList(keys);
     }
 
-    /// For changes while the cluster runs; whether the setting is read-only is another question.
+    /// Validates a dynamic change. It does not check whether the setting is read-only.
     @Override
     public Optional<String> problem(ConfigResource.Type type, String name, String value) {
         Optional<CatalogEntry> found = entry(type, name);
@@ -50,7 +50,7 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
         return entry(type, name).flatMap(entry -> entry.wanted(value));
     }
 
-    /// Why `value` can not be in a node's configuration; empty when it can. Only for names that exist.
+    /// Why `value` is invalid in a node's static configuration. Empty if it is valid, or the name is unknown.
     public Optional<String> valueProblem(ConfigResource.Type type, String name, String value) {
         return entry(type, name).flatMap(entry -> entry.valueProblem(value));
     }

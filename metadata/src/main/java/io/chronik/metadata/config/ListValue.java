@@ -3,7 +3,8 @@ package io.chronik.metadata.config;
 import java.util.Arrays;
 import java.util.List;
 
-/// Values of type LIST: elements between commas, white space around them of no meaning, the empty text an empty list.
+/// Parses values of type LIST: comma-separated elements, with surrounding whitespace ignored. An empty string is an
+/// empty list.
 public final class ListValue {
     private ListValue() {}
 

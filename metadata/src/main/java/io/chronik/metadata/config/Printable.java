@@ -1,6 +1,6 @@
 package io.chronik.metadata.config;
 
-/// Text of users in messages: control characters, which a terminal would obey, are written as `\u001b`.
+/// Escapes control characters in user input as `\u001b`, so that a message cannot control a terminal.
 public final class Printable {
     private Printable() {}
 
@@ -14,7 +14,7 @@ public final class Printable {
         return printable.toString();
     }
 
-    /// Format characters too: some turn the direction of what follows.
+    /// Includes format characters, some of which reverse the text direction.
     private static boolean isObeyed(int character) {
         return Character.isISOControl(character) || Character.getType(character) == Character.FORMAT;
     }

@@ -8,6 +8,7 @@ public sealed interface Treatment {
     /// It is stored and shown, without effect. `reason` is a sentence, or empty when there is nothing to add.
     record Ignored(String reason) implements Treatment {}
 
-    /// Starting with it would promise a protection that is not there. `advice` says what to do, without a full stop.
+    /// The node does not start with it, because it promises a protection that Chronik lacks. `advice` says what to
+    /// do, without a full stop.
     record Rejected(String advice) implements Treatment {}
 }

@@ -2,7 +2,7 @@ package io.chronik.metadata.config;
 
 /// How a node's setting may be changed while it runs.
 public enum UpdateMode {
-    /// Only in its configuration, before it starts.
+    /// Only in the static configuration.
     READ_ONLY,
     /// For one node, by its id.
     PER_NODE,

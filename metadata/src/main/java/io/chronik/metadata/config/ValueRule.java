@@ -7,9 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Which values of a type are meant, beyond what the type itself says. Written in the tables as
-/// `>=1` · `0..86400` · `-1|1..9` · `in:a|b` · `in-any-case:a|b` · `each-in:a|b` (for lists) · `not-empty` ·
-/// `throttled-replicas` · `offset-reset` · `principals` · `host-counts` · `-` (anything).
+/// The valid values of a setting, beyond its type. The tables write a rule as `>=1` · `0..86400` · `-1|1..9` ·
+/// `in:a|b` · `in-any-case:a|b` · `each-in:a|b` (for lists) · `not-empty` · `throttled-replicas` · `offset-reset` ·
+/// `principals` · `host-counts` · `-` (anything).
 sealed interface ValueRule {
     /// What is wrong with `value`, as the end of a sentence ("must be …"); empty when nothing is.
     Optional<String> problem(String value);
@@ -28,7 +28,7 @@ sealed interface ValueRule {
             return number >= least && number <= most ? Optional.empty() : Optional.of(wanted);
         }
 
-        /// Whole numbers may be in the digits of any script, which only their own parser reads.
+        /// An integer may use the digits of any script, which only the integer parser accepts.
         private static double number(String value) {
             return value.chars().allMatch(character -> character < 0x80)
                     ? Double.parseDouble(value)
@@ -110,7 +110,7 @@ sealed interface ValueRule {
         }
     }
 
-    /// Names have commas where they come from certificates.
+    /// Separated by semicolons, because names from certificates contain commas.
     record Principals() implements ValueRule {
         private static final Pattern PRINCIPAL = Pattern.compile("[^:;]+:.+");
 
@@ -124,7 +124,7 @@ sealed interface ValueRule {
         }
     }
 
-    /// Of connections, by address or name of a host.
+    /// Connection limits by IP address or host name.
     record HostCounts() implements ValueRule {
         private static final Pattern COUNT = Pattern.compile("\\S+\\s*:\\s*\\d{1,9}");
 

@@ -7,15 +7,16 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Guesses what was meant by a value that is refused: a number with a unit or separators, a word for true or false, a
-/// value in quotes or with a comment behind it. Only for messages: nobody takes a guess for the value.
+/// Guesses the intended value of an invalid one: a number with a unit or separators, another word for true or
+/// false, or a value with quotes or a trailing comment. The guess is used only in error messages, never as the
+/// value.
 public final class ValueSuggestion {
     private static final Pattern COMMENT = Pattern.compile("\\s+#.*", Pattern.DOTALL);
     private static final Pattern NUMBER = Pattern.compile("([-+]?\\d[\\d.,_'\u2019\\s\\p{Zs}]*?)[\\s\\p{Zs}]*([a-z]*)");
     private static final Pattern IN_THOUSANDS =
             Pattern.compile("[-+]?\\d{1,3}([,_'\u2019\\s\\p{Zs}]\\d{3})+(\\.\\d+)?");
     private static final Pattern IN_THOUSANDS_BY_POINT = Pattern.compile("[-+]?\\d{1,3}(\\.\\d{3}){2,}");
-    /// One thousand for some people, one for others.
+    /// Means one thousand in some locales, and one in others.
     private static final Pattern AMBIGUOUS = Pattern.compile("[-+]?\\d{1,3}\\.\\d{3}");
     private static final Map<String, Long> BYTES =
             Map.of("b", 1L, "k", 1L << 10, "m", 1L << 20, "g", 1L << 30, "t", 1L << 40);
@@ -37,7 +38,7 @@ public final class ValueSuggestion {
 
     private ValueSuggestion() {}
 
-    /// `value` without quotes around it and without a comment behind it; `value` itself when it has neither.
+    /// `value` without surrounding quotes and a trailing comment.
     public static String bare(String value) {
         String bare = COMMENT.matcher(value.strip()).replaceFirst("");
         if (bare.length() < 2) return bare;
@@ -49,7 +50,7 @@ public final class ValueSuggestion {
         return quoted ? bare.substring(1, bare.length() - 1).strip() : bare;
     }
 
-    /// The guess may still be no value for `key`.
+    /// The guess may still be invalid for `key`.
     static Optional<String> of(ConfigKey key, String written) {
         String bare = bare(written);
         return switch (key.type()) {
@@ -91,7 +92,7 @@ public final class ValueSuggestion {
                 IN_THOUSANDS.matcher(text).matches() ? text.replaceAll("[,_'\u2019\\s\\p{Zs}]", "") : text);
     }
 
-    /// By what a number with `unit` is multiplied in the setting `name`, whose last word says what it counts.
+    /// The factor that converts `unit` into the unit of the setting `name`, which is the name's last word.
     private static Optional<BigDecimal> factor(String name, String unit) {
         if (unit.isEmpty()) return Optional.of(BigDecimal.ONE);
         if (name.contains("bytes") || name.endsWith(".size")) {

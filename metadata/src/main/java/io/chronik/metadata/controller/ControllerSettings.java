@@ -7,11 +7,13 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.memory.MemoryLimits;
 import java.util.Map;
 
-/// What the controller takes from the node's own configuration.
+/// The parts of the node's static configuration that the controller uses.
 ///
-/// `numPartitions`: of a topic whose creator names none. `replicationFactor`: likewise, or [#ALL_UP_TO_THREE].
-/// `brokerProperties`: everything set in the configuration file, by Kafka's names: defaults of topics come from it.
-/// `levels`: the commands that this node can write. `memory`: how much metadata clients may add.
+/// @param numPartitions the default for new topics
+/// @param replicationFactor the default for new topics, or [#ALL_UP_TO_THREE]
+/// @param brokerProperties all static settings by their Kafka names, from which topics inherit defaults
+/// @param metadataVersions the metadata versions that this node can write
+/// @param memory how much metadata clients may add
 public record ControllerSettings(
         int numPartitions,
         int replicationFactor,
@@ -38,7 +40,7 @@ public record ControllerSettings(
         this(numPartitions, replicationFactor, topicDeletion, brokerProperties, levels, MemoryLimits.NONE);
     }
 
-    /// Likewise, with the commands of this release.
+    /// Without memory limits, and with the metadata versions of this release.
     public ControllerSettings(
             int numPartitions, int replicationFactor, boolean topicDeletion, Map<String, String> brokerProperties) {
         this(numPartitions, replicationFactor, topicDeletion, brokerProperties, MetadataVersions.OF_THIS_RELEASE);
@@ -49,7 +51,7 @@ public record ControllerSettings(
                 numPartitions, replicationFactor, topicDeletion, brokerProperties, metadataVersions, limits);
     }
 
-    /// What is in force for topics, wherever it was set; settings of single nodes do not count for topics.
+    /// The effective configs of topics. Per-node dynamic configs are left out.
     public EffectiveConfig effective(ConfigCatalog catalog, ClusterImage image) {
         return new EffectiveConfig(catalog, image, NO_NODE, brokerProperties);
     }

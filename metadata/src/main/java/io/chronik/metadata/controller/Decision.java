@@ -3,7 +3,8 @@ package io.chronik.metadata.controller;
 import io.chronik.metadata.Command;
 import java.util.List;
 
-/// `reply` is true once `commands` are committed; without commands it is true of the image it was decided on.
+/// The result of a controller decision. `reply` becomes valid once `commands` are committed. Without commands, it
+/// is valid once the image that it was decided on is committed.
 public record Decision<R>(List<Command> commands, R reply) {
     public Decision {
         commands = List.copyOf(commands);

@@ -1,6 +1,14 @@
-/// What the controller decides: each class takes a request and the newest image and yields a
-/// [Decision][io.chronik.metadata.controller.Decision], the commands to commit and the reply that waits for them.
-/// Codes and texts of errors are Kafka's, because tools match on them. Nothing here changes state.
+/// The controller's decisions. Each takes a request and the newest image, and returns a [Decision]: the commands to
+/// commit, and the response to send once they are committed. Nothing here changes state. Error codes and messages
+/// follow Kafka's, because tools match on them.
+///
+/// Start reading at [Decision], then pick a subpackage:
+///
+/// - `topics`: creating and deleting topics, and placing replicas.
+/// - `partitions`: leader elections, ISR changes and reassignments.
+/// - `nodes`: registration, fencing, decommissioning and feature levels.
+/// - `configs`: config changes.
+/// - `security`: ACLs, SCRAM users, quotas and delegation tokens.
 @NullMarked
 package io.chronik.metadata.controller;
 

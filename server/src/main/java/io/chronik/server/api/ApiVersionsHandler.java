@@ -67,14 +67,14 @@ public final class ApiVersionsHandler implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         ApiVersionsRequest body = (ApiVersionsRequest) request.body();
-        Errors refusal = refusal(body);
+        Errors error = error(body);
         request.reply(
-                refusal == Errors.NONE
-                        ? new ApiVersionsResponse(answer(body.version()))
-                        : body.getErrorResponse(0, refusal.exception()));
+                error == Errors.NONE
+                        ? new ApiVersionsResponse(response(body.version()))
+                        : body.getErrorResponse(0, error.exception()));
     }
 
-    private Errors refusal(ApiVersionsRequest request) {
+    private Errors error(ApiVersionsRequest request) {
         if (request.hasUnsupportedRequestVersion()) return Errors.UNSUPPORTED_VERSION;
         if (!request.isValid()) return Errors.INVALID_REQUEST;
         return misrouted(request.data()) ? Errors.REBOOTSTRAP_REQUIRED : Errors.NONE;
@@ -87,7 +87,7 @@ public final class ApiVersionsHandler implements ApiHandler {
         return !wanted.clusterId().equals(identity.clusterId()) || wanted.nodeId() != identity.nodeId();
     }
 
-    private ApiVersionsResponseData answer(short version) {
+    private ApiVersionsResponseData response(short version) {
         ApiVersionsResponseData data = new ApiVersionsResponseData();
         ranges.forEach((key, range) -> data.apiKeys()
                 .add(new ApiVersion().setApiKey(key).setMinVersion(range.min()).setMaxVersion(range.max())));

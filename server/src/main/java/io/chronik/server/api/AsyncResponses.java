@@ -19,13 +19,13 @@ public final class AsyncResponses {
         var _ = work.whenComplete((result, failure) -> {
             if (failure == null)
                 request.guarded(() -> request.reply(response.apply(result))).run();
-            else request.fail(told(failure));
+            else request.fail(forClient(failure));
         });
     }
 
     /// Expected failures get Kafka's standard message, except where our message tells the operator what to do:
     /// about an old metadata version, or a limit.
-    private static Throwable told(Throwable failure) {
+    private static Throwable forClient(Throwable failure) {
         if (failure instanceof UnsupportedVersionException || failure.getCause() instanceof UnsupportedVersionException)
             return failure;
         Errors error = ErrorMapping.of(failure);

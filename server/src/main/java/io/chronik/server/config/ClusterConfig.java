@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// How the node takes part in a cluster. Times in milliseconds.
+/// How the node takes part in a cluster.
 ///
-/// `initialVoters` has the nodes that form a new cluster, by id, with their internal addresses (`--cluster`); empty, or
-/// only
-/// this node, when it founds one by itself or joins. `members` are the internal addresses of other nodes, whose cluster
-/// this node joins when its data directory is new (`--join`). `dynamicQuorum` says whether it may bootstrap a cluster
-/// with them when they have none.
+/// @param initialVoters the nodes that bootstrap a new cluster, by id, with their internal addresses (`--cluster`).
+///     Empty, or only this node, if it bootstraps alone or joins
+/// @param members the internal addresses of other nodes, whose cluster a new node joins (`--join`)
+/// @param dynamicQuorum whether this node may bootstrap a cluster with `members` if they have none
 public record ClusterConfig(
         Map<Integer, HostPort> initialVoters,
         List<HostPort> members,
@@ -39,8 +38,8 @@ public record ClusterConfig(
             int requestTimeoutMs,
             int retryBackoffMs) {}
 
-    /// How followers fetch, and when they count as behind. `rackAware`: consumers may read from a replica in their
-    /// rack.
+    /// How followers fetch, and when they leave the ISR. With `rackAware`, consumers may fetch from a replica in
+    /// their rack.
     public record Replication(
             long lagTimeMaxMs,
             int fetchMaxBytes,
@@ -49,7 +48,7 @@ public record ClusterConfig(
             long fetchBackoffMs,
             boolean rackAware) {}
 
-    /// Whether this node, when its data directory is new, begins a cluster without asking anybody.
+    /// Whether this node, with a new data directory, bootstraps a cluster without contacting any other node.
     public boolean bootstrapsAlone() {
         return initialVoters.size() <= 1 && members.isEmpty();
     }

@@ -4,8 +4,8 @@ import io.chronik.metadata.config.Printable;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The node can not start with this configuration. Each problem is one line that says what to do; nothing has been
-/// touched on disk. Control characters of values are shown, not passed on.
+/// The node cannot start with this configuration, and has written nothing to disk. Each problem is one line that
+/// says how to fix it. Control characters in values are escaped.
 public final class ConfigProblem extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

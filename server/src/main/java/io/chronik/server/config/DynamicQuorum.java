@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public record DynamicQuorum(Role role, int listId, @Nullable HostPort ownAddress) {
     /// The candidacy of a node that never bootstraps a cluster.
     public static final int NO_CANDIDATE = 0;
-    /// The candidacy of a node that bootstraps by another rule. It is the default of the field on the wire.
+    /// The candidacy of a node that bootstraps from a static voter list. It is the default of the field on the
+    /// wire.
     public static final int OTHER_RULE = Integer.MIN_VALUE;
 
     public static final DynamicQuorum UNUSED = new DynamicQuorum(Role.UNUSED, OTHER_RULE, null);
@@ -29,7 +30,7 @@ public record DynamicQuorum(Role role, int listId, @Nullable HostPort ownAddress
         STANDALONE
     }
 
-    /// What this node tells others that look for a cluster.
+    /// The value that this node reports to other nodes during cluster discovery.
     public int candidacy() {
         return role == Role.JOINER ? NO_CANDIDATE : listId;
     }

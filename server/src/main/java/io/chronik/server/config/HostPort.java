@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
 
-/// Where to listen, or what to tell clients. An empty host means all interfaces; port 0 any free port.
+/// An address to bind or to advertise. An empty host means all interfaces, and port 0 any free port.
 public record HostPort(String host, int port) {
     public HostPort {
         if (port < 0 || port > 65_535) throw new IllegalArgumentException("port " + port + " is not in 0..65535");
@@ -30,14 +30,14 @@ public record HostPort(String host, int port) {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
     }
 
-    /// Whether only processes of this machine can connect. Asks the resolver for names other than localhost.
+    /// Whether only processes of this machine can connect. Resolves names other than localhost.
     public boolean isLoopback() throws UnknownHostException {
         if (isWildcard()) return false;
         if (host.toLowerCase(Locale.ROOT).equals("localhost")) return true;
         return InetAddress.getByName(host).isLoopbackAddress();
     }
 
-    /// Whether the host is written as a loopback address. Asks no resolver.
+    /// Whether the host is written as a loopback address. Resolves nothing.
     public boolean isLocal() {
         return host.equalsIgnoreCase("localhost") || host.startsWith("127.") || host.equals("::1");
     }

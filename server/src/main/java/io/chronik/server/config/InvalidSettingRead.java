@@ -1,6 +1,7 @@
 package io.chronik.server.config;
 
-/// A rule about several settings needs one that was refused by itself: what it would say is not known yet.
+/// Aborts a check of several settings that reads one which has already been rejected. The check's result cannot be
+/// known until that setting is fixed.
 public final class InvalidSettingRead extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

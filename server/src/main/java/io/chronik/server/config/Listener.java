@@ -3,7 +3,7 @@ package io.chronik.server.config;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An address that this node listens on. `advertised` is null when clients are told the address they connected to.
+/// An address that this node listens on. If `advertised` is null, clients get the address that they connected to.
 public record Listener(
         String name,
         String securityProtocol,

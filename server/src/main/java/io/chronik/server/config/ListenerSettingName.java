@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 
-/// A setting for one listener, or for one mechanism on it: `listener.name.NAME.[MECHANISM.]BASE`.
+/// The parts of a setting name for one listener, or for one SASL mechanism on it:
+/// `listener.name.NAME.[MECHANISM.]BASE`.
 public record ListenerSettingName(String listener, String mechanism, String base) {
     private static final Pattern NAME = Pattern.compile(
             "listener\\.name\\.([^.]+)\\.(?:(plain|scram-sha-256|scram-sha-512|oauthbearer|gssapi)\\.)?(.+)",
@@ -29,13 +30,13 @@ public record ListenerSettingName(String listener, String mechanism, String base
             "org.apache.kafka.common.security.plain.internals.PlainServerCallbackHandler",
             "org.apache.kafka.common.security.scram.internals.ScramServerCallbackHandler");
 
-    /// What is done with it: `Honoured` under [#keptName].
+    /// How the setting is treated. An honoured one is stored under [#keptName].
     public record Verdict(Treatment treatment, Optional<String> problem) {
         static Verdict ignored(String reason) {
             return new Verdict(new Treatment.Ignored(reason), Optional.empty());
         }
 
-        static Verdict refused(String advice) {
+        static Verdict rejected(String advice) {
             return new Verdict(new Treatment.Rejected(advice), Optional.empty());
         }
 
@@ -51,7 +52,7 @@ public record ListenerSettingName(String listener, String mechanism, String base
         return Optional.of(new ListenerSettingName(parts.group(1).toLowerCase(Locale.ROOT), mechanism, parts.group(3)));
     }
 
-    /// As [NodeSettings#ofListener] looks for it.
+    /// The normalized name that [NodeSettings#ofListener] looks for.
     public String keptName() {
         return "listener.name." + listener + "." + (mechanism.isEmpty() ? "" : mechanism + ".") + base;
     }
@@ -60,15 +61,15 @@ public record ListenerSettingName(String listener, String mechanism, String base
         if (base.equals("principal.builder.class"))
             return value.strip().equals(DefaultKafkaPrincipalBuilder.class.getName())
                     ? Verdict.ignored("it names the default")
-                    : Verdict.refused("Chronik loads no plug-ins; remove it");
+                    : Verdict.rejected("Chronik loads no plug-ins; remove it");
         if (base.equals("sasl.jaas.config"))
             return mechanism.isEmpty()
-                    ? Verdict.refused("name the mechanism too, as in listener.name." + listener + ".plain." + base)
+                    ? Verdict.rejected("name the mechanism too, as in listener.name." + listener + ".plain." + base)
                     : Verdict.honoured(Optional.empty());
         if (base.equals("sasl.server.callback.handler.class"))
             return KAFKAS_HANDLERS.contains(value.strip())
                     ? Verdict.honoured(Optional.empty())
-                    : Verdict.refused("Chronik loads no plug-ins; remove it");
+                    : Verdict.rejected("Chronik loads no plug-ins; remove it");
         if (OF_LISTENERS.contains(base)
                 || base.startsWith("ssl.")
                 || base.startsWith("chronik.ssl.")
@@ -76,7 +77,7 @@ public record ListenerSettingName(String listener, String mechanism, String base
             return catalog.treatment(ConfigResource.Type.BROKER, base)
                     .map(treatment ->
                             new Verdict(treatment, catalog.valueProblem(ConfigResource.Type.BROKER, base, value)))
-                    .orElseGet(() -> Verdict.refused("there is no such setting; correct or remove it"));
+                    .orElseGet(() -> Verdict.rejected("there is no such setting; correct or remove it"));
         if (base.startsWith("sasl.")) return Verdict.ignored("it has no effect on how clients authenticate");
         return Verdict.ignored("it cannot be set for a single listener");
     }

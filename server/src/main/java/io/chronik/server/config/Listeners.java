@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// All addresses of a node: those for clients in the order given, the internal one for other nodes, and the one for
-/// metrics and health unless it is off.
+/// All listeners of a node: the client listeners in the configured order, the internal listener for other nodes,
+/// and the HTTP listener unless it is off.
 public record Listeners(
         List<Listener> clients, Listener internal, @Nullable HostPort http) {
     public Listeners {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How this node runs, read once before it starts and never changed. Made by [NodeConfigLoader].
+/// A node's static configuration. It is loaded once before the node starts, and never changes.
 ///
-/// The parts are typed views of `settings`, which has every setting by Kafka's name: the group coordinator and the
-/// quorum take theirs from there. `notices` are lines for the log, one per setting that has no effect.
+/// Most components are typed views of `settings`, which has every setting by its Kafka name; the group coordinator
+/// and the quorum read theirs from there. `notices` has a log line for each setting that has no effect.
 public record NodeConfig(
         int nodeId,
         @Nullable String rack,
@@ -34,7 +34,8 @@ public record NodeConfig(
         return HttpConfig.isHttps(settings);
     }
 
-    /// Bounds on what connections may use. `maxQueuedBytes` -1 leaves it to the node; `idleMs` -1 keeps idle ones open.
+    /// Limits on connections. A `maxQueuedBytes` of -1 lets the node choose, and an `idleMs` of -1 keeps idle
+    /// connections open.
     public record Network(
             int maxRequestBytes,
             long idleMs,
@@ -46,9 +47,9 @@ public record NodeConfig(
 
     public record Storage(Path directory, long retentionCheckMs, long producerIdExpirationMs, boolean directWrites) {}
 
-    /// What new topics get. A replication factor of 0 means as many as there are nodes, at most 3.
+    /// The defaults of new topics. A replication factor of 0 means the number of nodes, at most 3.
     public record Topics(int partitions, int replicationFactor, boolean autoCreate, boolean deletable) {
-        /// For a topic whose creator left it open, in a cluster of `nodeCount` nodes.
+        /// The replication factor of a topic that is created without one, in a cluster of `nodeCount` nodes.
         public int replicationFactor(int nodeCount) {
             return replicationFactor > 0 ? replicationFactor : Math.clamp(nodeCount, 1, 3);
         }

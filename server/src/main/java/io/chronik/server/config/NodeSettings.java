@@ -12,41 +12,41 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// What a node was started with, by Kafka's names, every value valid for its key; defaults where nothing was set.
-/// Asking for a name that does not exist is a mistake in the program.
+/// A node's static settings by their Kafka names. Every value has been validated, and unset names return their
+/// defaults. Reading a name that does not exist is a bug.
 public final class NodeSettings {
     private final KafkaConfigCatalog catalog;
     private final Map<String, String> set;
-    private final Set<String> refused;
+    private final Set<String> rejected;
 
     public NodeSettings(KafkaConfigCatalog catalog, Map<String, String> set) {
         this(catalog, set, Set.of());
     }
 
-    /// While a configuration is checked: whoever asks for one of `refused` gets a [InvalidSettingRead].
-    public NodeSettings(KafkaConfigCatalog catalog, Map<String, String> set, Set<String> refused) {
+    /// For use during validation: reading one of `rejected` throws [InvalidSettingRead].
+    public NodeSettings(KafkaConfigCatalog catalog, Map<String, String> set, Set<String> rejected) {
         this.catalog = catalog;
         this.set = Collections.unmodifiableMap(new TreeMap<>(set));
-        this.refused = Set.copyOf(refused);
+        this.rejected = Set.copyOf(rejected);
     }
 
-    /// Only what was set, sorted: the layer STATIC_BROKER_CONFIG of DescribeConfigs.
+    /// Only the settings that were set, sorted. This is the STATIC_BROKER_CONFIG layer of DescribeConfigs.
     public Map<String, String> set() {
         return set;
     }
 
-    /// The same, but what was set for one listener counts for it (`listener.name.NAME.`).
+    /// These settings, overridden by those with the prefix `listener.name.NAME.` of one listener.
     public NodeSettings ofListener(String listener) {
         return under("listener.name." + listener.toLowerCase(Locale.ROOT) + ".");
     }
 
-    /// The same, but what was set for `NAME` with `prefix` before it counts instead.
+    /// These settings, overridden by those that start with `prefix`.
     public NodeSettings under(String prefix) {
         Map<String, String> merged = new TreeMap<>(set);
         set.forEach((name, value) -> {
             if (name.startsWith(prefix)) merged.put(name.substring(prefix.length()), value);
         });
-        return new NodeSettings(catalog, merged, refused);
+        return new NodeSettings(catalog, merged, rejected);
     }
 
     public boolean isSet(String name) {
@@ -77,7 +77,7 @@ public final class NodeSettings {
     }
 
     private void requireAccepted(String name) {
-        if (refused.contains(name)) throw new InvalidSettingRead(name);
+        if (rejected.contains(name)) throw new InvalidSettingRead(name);
     }
 
     private String required(String name) {

@@ -14,7 +14,7 @@ import io.chronik.metadata.config.ListValue;
 import java.util.List;
 import org.apache.kafka.common.record.TimestampType;
 
-/// What is in force for one topic, in types. A name without a topic gets what a new topic would.
+/// The effective configs of one topic as typed values. A topic that does not exist gets the defaults of a new one.
 public final class TopicSettings {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
 
@@ -32,7 +32,7 @@ public final class TopicSettings {
         return new TopicSettings(effective, topic);
     }
 
-    /// What the logs of the topic's partitions obey.
+    /// The settings of the logs of the topic's partitions.
     public static LogSettings logSettings(ClusterImage image, String topic, NodeConfig node) {
         return of(image, topic, node).logSettings();
     }

@@ -12,11 +12,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// Something that the controller is asked for, whichever node the question comes to: a row of [ControllerRequests].
+/// Describes one API that the controller handles, whichever node receives the request. It is an entry of
+/// [ControllerRequests].
 ///
-/// @param work how the controller comes to an answer
-/// @param response the answer as the protocol has it in one version
-/// @param answered what must be true on the node that was asked before it answers
+/// @param work how the controller computes the result
+/// @param response builds the response of a given version from the result
+/// @param respondWhen what must have happened on the receiving node before it responds
 /// @param timeoutMs how long that node waits for the controller
 public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
         ApiKeys api, Work<Q, A> work, Response<A> response, RespondWhen respondWhen, ToIntFunction<Q> timeoutMs) {
@@ -30,42 +31,42 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
             Decider<Q, A> decider,
             Function<A, AbstractResponse> response) {
         return new ControllerRequest<>(
-                api, new Work.Decide<>(decider), (answer, _) -> response.apply(answer), answered, timeoutMs);
+                api, new Work.Decide<>(decider), (result, _) -> response.apply(result), answered, timeoutMs);
     }
 
-    /// Of requests that name no time.
+    /// For requests without a timeout field.
     static int defaultTimeoutMs(ApiMessage request) {
         return TIMEOUT_MS;
     }
 
     public sealed interface Work<Q, A> {
-        /// The answer is given when the commands are committed.
+        /// A decision, whose result is returned once its commands are committed.
         record Decide<Q, A>(Decider<Q, A> decider) implements Work<Q, A> {}
 
-        /// The metadata quorum answers, after the request was completed with what the image knows.
+        /// The Raft client handles the request, after `completed` has filled in fields from the image.
         record ForwardToQuorum<Q, A>(BiFunction<Q, ClusterImage, Q> completed) implements Work<Q, A> {}
     }
 
     @FunctionalInterface
     public interface Decider<Q, A> {
-        Decision<A> decide(Q request, Context grounds);
+        Decision<A> decide(Q request, Context context);
     }
 
-    /// What a decision rests on; `newest` has all decisions before it.
+    /// The inputs of a decision. `newest` includes all earlier decisions, committed or not.
     public record Context(
             ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {}
 
     @FunctionalInterface
     public interface Response<A> {
-        AbstractResponse of(A answer, short version);
+        AbstractResponse of(A result, short version);
     }
 
     public enum RespondWhen {
-        /// Nothing: nobody looks for it in the image.
+        /// The controller has committed it. No client looks for the change in this node's image.
         COMMITTED,
-        /// Its image has the change, and those who follow the image know.
+        /// The receiving node's image has the change, and its listeners have seen it.
         PUBLISHED,
-        /// Besides, it has opened, changed or deleted its replicas.
+        /// In addition, the receiving node has opened, changed or deleted its replicas.
         REPLICAS_UPDATED
     }
 }

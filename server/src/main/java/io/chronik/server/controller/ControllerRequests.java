@@ -75,8 +75,8 @@ import org.apache.kafka.common.requests.RemoveRaftVoterResponse;
 import org.apache.kafka.common.requests.UnregisterBrokerResponse;
 import org.apache.kafka.common.requests.UpdateFeaturesResponse;
 
-/// All that is asked of the controller but registrations and heartbeats, a row each. Handlers, forwarding and test
-/// doubles follow from it: another request is another row, and its decider.
+/// The table of all requests to the controller, except registrations and heartbeats. Handlers, forwarding and test
+/// doubles are derived from it, so a new request needs only an entry here and its decision.
 public final class ControllerRequests {
     private static final int PRODUCER_IDS_TIMEOUT_MS = 10_000;
 
@@ -93,16 +93,16 @@ public final class ControllerRequests {
                     ApiKeys.CREATE_TOPICS,
                     REPLICAS_UPDATED,
                     CreateTopicsRequestData::timeoutMs,
-                    (asked, on) -> counted(
-                            asked,
-                            on,
+                    (request, context) -> withMutationQuota(
+                            request,
+                            context,
                             STRICT_CREATE_TOPICS,
                             quota -> CreateTopics.decide(
-                                    asked,
-                                    on.newest(),
-                                    on.settings(),
-                                    on.catalog(),
-                                    IdempotencyKey.topicIds(asked),
+                                    request,
+                                    context.newest(),
+                                    context.settings(),
+                                    context.catalog(),
+                                    IdempotencyKey.topicIds(request),
                                     quota),
                             CreateTopicsResponseData::setThrottleTimeMs),
                     CreateTopicsResponse::new);
@@ -112,11 +112,11 @@ public final class ControllerRequests {
                     ApiKeys.DELETE_TOPICS,
                     REPLICAS_UPDATED,
                     DeleteTopicsRequestData::timeoutMs,
-                    (asked, on) -> counted(
-                            asked,
-                            on,
+                    (request, context) -> withMutationQuota(
+                            request,
+                            context,
                             STRICT_DELETE_TOPICS,
-                            quota -> DeleteTopics.decide(asked, on.newest(), on.settings(), quota),
+                            quota -> DeleteTopics.decide(request, context.newest(), context.settings(), quota),
                             DeleteTopicsResponseData::setThrottleTimeMs),
                     DeleteTopicsResponse::new);
 
@@ -125,27 +125,31 @@ public final class ControllerRequests {
                     ApiKeys.CREATE_PARTITIONS,
                     REPLICAS_UPDATED,
                     CreatePartitionsRequestData::timeoutMs,
-                    (asked, on) -> counted(
-                            asked,
-                            on,
+                    (request, context) -> withMutationQuota(
+                            request,
+                            context,
                             STRICT_CREATE_PARTITIONS,
                             quota -> CreatePartitions.decide(
-                                    asked, on.newest(), quota, on.settings().memory()),
+                                    request,
+                                    context.newest(),
+                                    quota,
+                                    context.settings().memory()),
                             CreatePartitionsResponseData::setThrottleTimeMs),
                     CreatePartitionsResponse::new);
 
-    /// Counts the partitions that change for whoever asked. Since `strictSince` clients can be refused for their quota.
-    private static <A> Decision<A> counted(
-            ApiMessage asked,
-            ControllerRequest.Context on,
+    /// Charges the changed partitions to the client's mutation quota. From the request version `strictSince` on, a
+    /// client over its quota is rejected.
+    private static <A> Decision<A> withMutationQuota(
+            ApiMessage request,
+            ControllerRequest.Context context,
             short strictSince,
             Function<PartitionMutationQuota, Decision<A>> decider,
             ObjIntConsumer<A> throttle) {
-        Requester requester = Requester.of(asked);
+        Requester requester = Requester.of(request);
         if (requester.isNode()) return decider.apply(PartitionMutationQuota.NONE);
-        MutationQuotas.RequestQuota share = on.limits()
+        MutationQuotas.RequestQuota share = context.limits()
                 .of(
-                        on.newest().security(),
+                        context.newest().security(),
                         requester.principal().getName(),
                         requester.clientId(),
                         requester.version() >= strictSince);
@@ -154,15 +158,15 @@ public final class ControllerRequests {
         return decision;
     }
 
-    // ---- Settings: the node that is asked looks at them first ----
+    // ---- Configs, which the receiving node validates first ----
 
     public static final ControllerRequest<AlterConfigsRequestData, AlterConfigsResponseData> ALTER_CONFIGS =
             ControllerRequest.decided(
                     ApiKeys.ALTER_CONFIGS,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> AlterConfigs.decide(
-                            AlterConfigs.REPLACING, asked, on.newest(), on.settings(), on.catalog()),
+                    (request, context) -> AlterConfigs.decide(
+                            AlterConfigs.REPLACING, request, context.newest(), context.settings(), context.catalog()),
                     AlterConfigsResponse::new);
 
     public static final ControllerRequest<IncrementalAlterConfigsRequestData, IncrementalAlterConfigsResponseData>
@@ -170,8 +174,8 @@ public final class ControllerRequests {
                     ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> AlterConfigs.decide(
-                            AlterConfigs.INCREMENTAL, asked, on.newest(), on.settings(), on.catalog()),
+                    (request, context) -> AlterConfigs.decide(
+                            AlterConfigs.INCREMENTAL, request, context.newest(), context.settings(), context.catalog()),
                     IncrementalAlterConfigsResponse::new);
 
     public static final ControllerRequest<UpdateFeaturesRequestData, UpdateFeaturesResponseData> UPDATE_FEATURES =
@@ -179,18 +183,18 @@ public final class ControllerRequests {
                     ApiKeys.UPDATE_FEATURES,
                     PUBLISHED,
                     UpdateFeaturesRequestData::timeoutMs,
-                    (asked, on) -> FeatureUpdates.decide(
-                            asked, on.newest(), on.settings().metadataVersions()),
+                    (request, context) -> FeatureUpdates.decide(
+                            request, context.newest(), context.settings().metadataVersions()),
                     UpdateFeaturesResponse::new);
 
-    // ---- Who has which replica, and who leads ----
+    // ---- Replica assignments and leaders ----
 
     public static final ControllerRequest<ElectLeadersRequestData, ElectLeadersResponseData> ELECT_LEADERS =
             ControllerRequest.decided(
                     ApiKeys.ELECT_LEADERS,
                     PUBLISHED,
                     ElectLeadersRequestData::timeoutMs,
-                    (asked, on) -> ElectLeaders.decide(asked, on.newest()),
+                    (request, context) -> ElectLeaders.decide(request, context.newest()),
                     ElectLeadersResponse::new);
 
     public static final ControllerRequest<
@@ -199,8 +203,8 @@ public final class ControllerRequests {
                     ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
                     PUBLISHED,
                     AlterPartitionReassignmentsRequestData::timeoutMs,
-                    (asked, on) -> AlterReassignments.decide(
-                            asked, on.newest(), on.settings().memory()),
+                    (request, context) -> AlterReassignments.decide(
+                            request, context.newest(), context.settings().memory()),
                     AlterPartitionReassignmentsResponse::new);
 
     public static final ControllerRequest<ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData>
@@ -208,19 +212,21 @@ public final class ControllerRequests {
                     ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                     COMMITTED,
                     ListPartitionReassignmentsRequestData::timeoutMs,
-                    (asked, on) -> new Decision<>(List.of(), ListReassignments.answer(asked, on.newest())),
+                    (request, context) ->
+                            new Decision<>(List.of(), ListReassignments.answer(request, context.newest())),
                     ListPartitionReassignmentsResponse::new);
 
     // ---- Nodes and voters ----
 
-    /// Refused with INVALID_REQUEST, and the topics in the message, while the node is needed.
+    /// Fails with INVALID_REQUEST, naming the topics, while partitions still need the node.
     public static final ControllerRequest<UnregisterBrokerRequestData, UnregisterBrokerResponseData> UNREGISTER_BROKER =
             ControllerRequest.decided(
                     ApiKeys.UNREGISTER_BROKER,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> new Decision<>(
-                            UnregisterNode.decide(asked.brokerId(), on.newest(), on.settings(), on.catalog())
+                    (request, context) -> new Decision<>(
+                            UnregisterNode.decide(
+                                            request.brokerId(), context.newest(), context.settings(), context.catalog())
                                     .commands(),
                             new UnregisterBrokerResponseData()),
                     UnregisterBrokerResponse::new);
@@ -228,7 +234,7 @@ public final class ControllerRequests {
     public static final ControllerRequest<DescribeQuorumRequestData, DescribeQuorumResponseData> DESCRIBE_QUORUM =
             new ControllerRequest<>(
                     ApiKeys.DESCRIBE_QUORUM,
-                    new Work.ForwardToQuorum<>((asked, _) -> asked),
+                    new Work.ForwardToQuorum<>((request, _) -> request),
                     (answer, version) -> new DescribeQuorumResponse(VoterRequests.described(answer, version)),
                     COMMITTED,
                     ControllerRequest::defaultTimeoutMs);
@@ -244,42 +250,43 @@ public final class ControllerRequests {
     public static final ControllerRequest<RemoveRaftVoterRequestData, RemoveRaftVoterResponseData> REMOVE_RAFT_VOTER =
             new ControllerRequest<>(
                     ApiKeys.REMOVE_RAFT_VOTER,
-                    new Work.ForwardToQuorum<>((asked, _) -> asked),
+                    new Work.ForwardToQuorum<>((request, _) -> request),
                     (answer, _) -> new RemoveRaftVoterResponse(answer),
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs);
 
-    // ---- What nodes ask for themselves ----
+    // ---- Requests of nodes ----
 
-    /// Leaders change their in-sync sets.
+    /// A leader changes the ISR of its partitions.
     public static final ControllerRequest<AlterPartitionRequestData, AlterPartitionResponseData> ALTER_PARTITION =
             ControllerRequest.decided(
                     ApiKeys.ALTER_PARTITION,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> AlterPartitions.decide(asked, on.newest()),
+                    (request, context) -> AlterPartitions.decide(request, context.newest()),
                     AlterPartitionResponse::new);
 
-    /// A node has lost replicas that the metadata has there.
+    /// A node reports that it has lost replicas that are assigned to it.
     public static final ControllerRequest<AssignReplicasToDirsRequestData, AssignReplicasToDirsResponseData>
             ASSIGN_REPLICAS_TO_DIRS = ControllerRequest.decided(
                     ApiKeys.ASSIGN_REPLICAS_TO_DIRS,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> new NodeLifecycle(on.newest(), on.settings(), on.catalog()).loseReplicas(asked),
+                    (request, context) -> new NodeLifecycle(context.newest(), context.settings(), context.catalog())
+                            .loseReplicas(request),
                     AssignReplicasToDirsResponse::new);
 
-    /// Gives a node a block of producer ids, never handed out twice in the life of the cluster. The node waits for less
-    /// long than clients wait for the request behind it.
+    /// Gives a node a block of producer ids that is never reused. The timeout is shorter than that of the client
+    /// request that waits for it.
     public static final ControllerRequest<AllocateProducerIdsRequestData, AllocateProducerIdsResponseData>
             ALLOCATE_PRODUCER_IDS = ControllerRequest.decided(
                     ApiKeys.ALLOCATE_PRODUCER_IDS,
                     COMMITTED,
                     _ -> PRODUCER_IDS_TIMEOUT_MS,
-                    (asked, on) -> ProducerIds.allocate(asked, on.newest()),
+                    (request, context) -> ProducerIds.allocate(request, context.newest()),
                     AllocateProducerIdsResponse::new);
 
-    /// What clients ask for; a node sends it on.
+    /// The requests of clients, which any node forwards.
     public static final List<ControllerRequest<?, ?>> OF_CLIENTS = joined(
             SecurityRequests.ALL,
             CREATE_TOPICS,

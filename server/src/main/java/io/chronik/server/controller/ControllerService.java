@@ -37,22 +37,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The controller's I/O side: runs decisions one at a time ([DecisionQueue]), proposes what they yield, and replies
-/// once it is committed and applied on this node.
+/// The controller's I/O side. It runs decisions one at a time ([DecisionQueue]), proposes their commands, and
+/// responds once they are committed and applied on this node.
 ///
-/// A decision sees all decisions before it, committed or not: it works on the *newest* image, which is the
-/// committed one with everything proposed since on top. That is right because proposals are committed in order or,
-/// when this node loses its leadership, not answered at all; then the newest image is thrown away.
+/// A decision sees all earlier decisions, committed or not, because it works on the *newest* image: the committed
+/// one with all later proposals applied. This is safe because proposals are committed in order. If this node loses
+/// its leadership, they all fail and the newest image is discarded.
 ///
 ///     Starting --leader known--> Following <--elections--> Leading
 ///
-/// At most [#MAX_PENDING] requests are under way; further ones are answered REQUEST_TIMED_OUT at once.
+/// At most [#MAX_PENDING] requests are in progress. Further ones fail immediately with REQUEST_TIMED_OUT.
 public final class ControllerService implements MetadataService, RaftHost.Events {
     static final int MAX_PENDING = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerService.class);
     private static final int NO_LEADER = -1;
-    /// The nodes' listener among themselves. Whichever name it has matters only to answers that say where a leader is.
+    /// The listener between nodes. Its name matters only for responses that contain a leader's address.
     static final String RAFT_LISTENER = "CONTROLLER";
 
     private final Lane lane;
@@ -62,29 +62,30 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
     private final AtomicInteger pending = new AtomicInteger();
-    private final ControllerTimeouts times;
+    private final ControllerTimeouts timeouts;
     private final MutationQuotas limits;
     private final DecisionQueue decisions;
     private Role role = new Role.Starting(new ArrayList<>());
-    /// The last one that was known.
+    /// The last known controller.
     private int lastController = NO_LEADER;
     private volatile NodeProbe probe = NodeProbe.NONE;
     private volatile int controllerId = NO_LEADER;
     private final List<Runnable> controllerChanges = new CopyOnWriteArrayList<>();
 
     private sealed interface Role {
-        /// No leader was known yet: requests wait.
+        /// No leader has been known yet, so requests wait.
         record Starting(List<Runnable> waiting) implements Role {}
 
         record Following() implements Role {}
 
-        /// `newest`: the image with everything proposed. `last`: completes when the last proposal is applied.
+        /// `newest` is the image with all proposals applied. `last` completes when the last proposal has been
+        /// applied.
         record Leading(
                 int epoch,
                 ClusterImage newest,
                 CompletableFuture<Long> last,
                 NodeSupervision nodes,
-                ControllerTasks upkeep)
+                ControllerTasks tasks)
                 implements Role {}
     }
 
@@ -99,7 +100,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         this(lane, null, identity, raft, image, settings, catalog);
     }
 
-    /// Decides about requests on `decider`.
+    /// Runs the decisions about requests on `decider`.
     public ControllerService(
             Lane lane,
             @Nullable Executor decider,
@@ -116,16 +117,16 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         this.settings = settings;
         this.catalog = catalog;
         this.limits = new MutationQuotas(settings.brokerProperties(), System::nanoTime);
-        this.times = ControllerTimeouts.of(settings.brokerProperties());
+        this.timeouts = ControllerTimeouts.of(settings.brokerProperties());
     }
 
-    /// How this node, when it becomes the controller, finds out who is gone. Set before the metadata starts;
-    /// without it the controller waits.
+    /// Sets how a new controller detects nodes whose process has exited. Call it before the quorum starts. Without
+    /// a probe, the controller waits for their session timeouts.
     public void probeNodesWith(NodeProbe nodeProbe) {
         probe = nodeProbe;
     }
 
-    /// `told` runs, on the controller's lane, when another node, or none, has become the controller.
+    /// `told` runs on the controller's lane whenever the quorum's leader or epoch changes.
     public void onControllerChange(Runnable told) {
         controllerChanges.add(told);
     }
@@ -152,34 +153,35 @@ public final class ControllerService implements MetadataService, RaftHost.Events
 
     @Override
     public <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(
-            ControllerRequest<Q, A> what, Q request) {
-        return switch (what.work()) {
+            ControllerRequest<Q, A> spec, Q request) {
+        return switch (spec.work()) {
             case ControllerRequest.Work.Decide<Q, A>(var decider) ->
                 decide(
-                        originOf(what),
+                        originOf(spec),
                         newest -> decider.decide(request, new Context(newest, settings, catalog, limits)));
             case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
-                askQuorum(what.api(), completed.apply(request, image.current()));
+                forwardToQuorum(spec.api(), completed.apply(request, image.current()));
         };
     }
 
-    private static Origin originOf(ControllerRequest<?, ?> what) {
-        return ControllerRequests.OF_NODES.stream().anyMatch(row -> row.api() == what.api())
+    private static Origin originOf(ControllerRequest<?, ?> spec) {
+        return ControllerRequests.OF_NODES.stream().anyMatch(row -> row.api() == spec.api())
                 ? Origin.NODE
                 : Origin.CLIENT;
     }
 
-    /// Who does not lead the quorum says so in the answer itself.
-    @SuppressWarnings("unchecked") // The API decides the type of the answer.
-    private <A extends ApiMessage> CompletableFuture<A> askQuorum(ApiKeys api, ApiMessage request) {
+    /// A node that is not the quorum's leader reports that in the response itself.
+    @SuppressWarnings("unchecked") // The API decides the type of the response.
+    private <A extends ApiMessage> CompletableFuture<A> forwardToQuorum(ApiKeys api, ApiMessage request) {
         return raft.handle(RAFT_LISTENER, api.latestVersion(), request)
-                .thenApply(answer -> (A) answer)
+                .thenApply(result -> (A) result)
                 .toCompletableFuture();
     }
 
-    // ---- What nodes ask of the controller, on the internal listener ----
+    // ---- Requests of nodes, on the internal listener ----
 
-    /// A process of a node starts. It is fenced until its heartbeats say that it has the metadata.
+    /// Registers a new process of a node. It stays fenced until its heartbeats show that it has caught up with the
+    /// metadata.
     public CompletableFuture<BrokerRegistrationResponseData> registerBroker(BrokerRegistrationRequestData request) {
         if (!request.clusterId().equals(identity.clusterId())) {
             return CompletableFuture.failedFuture(new InconsistentClusterIdException(
@@ -189,8 +191,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                 .thenApply(registered -> new BrokerRegistrationResponseData().setBrokerEpoch(registered.epoch()));
     }
 
-    /// The node lives; `connection` is the one that the heartbeat came on. Answered at once unless it changes
-    /// something.
+    /// Handles a heartbeat that arrived on `connection`. It responds immediately, unless the node's state changes.
     public CompletableFuture<BrokerHeartbeatResponseData> brokerHeartbeat(
             BrokerHeartbeatRequestData request, long connection) {
         return asController(leading -> leading.nodes().heartbeat(request, connection));
@@ -218,7 +219,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         if (before instanceof Role.Leading leading) {
             if (leaderId == identity.nodeId() && leading.epoch() == epoch) return;
             leading.nodes().end();
-            leading.upkeep().end();
+            leading.tasks().end();
         }
         controllerId = leaderId;
         if (leaderId == identity.nodeId()) lead(epoch, committed);
@@ -229,15 +230,15 @@ public final class ControllerService implements MetadataService, RaftHost.Events
 
     private void lead(int epoch, ClusterImage committed) {
         Term term = new Term(epoch);
-        NodeSupervision nodes = new NodeSupervision(lane, identity.nodeId(), term, settings, catalog, times);
+        NodeSupervision nodes = new NodeSupervision(lane, identity.nodeId(), term, settings, catalog, timeouts);
         ControllerTasks.Voters voters =
                 ControllerTasks.Voters.of(raft, identity.clusterId(), settings.brokerProperties());
-        ControllerTasks upkeep =
-                new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, times.balanceMs(), voters);
+        ControllerTasks tasks =
+                new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, timeouts.balanceMs(), voters);
         role = new Role.Leading(
-                epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, upkeep);
-        nodes.begin(lastController, times.fetchTimeoutMs(), probe);
-        upkeep.begin();
+                epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, tasks);
+        nodes.begin(lastController, timeouts.fetchTimeoutMs(), probe);
+        tasks.begin();
     }
 
     /// The controller in one epoch.
@@ -267,7 +268,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         }
     }
 
-    /// Does on the lane what only the controller does.
+    /// Runs `work` on the lane if this node is the controller.
     private <R> CompletableFuture<R> asController(Function<Role.Leading, CompletableFuture<R>> work) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         lane.execute(() -> asController(work, reply));
@@ -328,35 +329,35 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             Role.Leading leading, Function<ClusterImage, Decision<R>> decision, CompletableFuture<R> reply) {
         try {
             Decision<R> decided = decision.apply(leading.newest());
-            R answer = decided.reply();
-            if (decided.commands().isEmpty()) return () -> onDecided(leading, answer, reply);
+            R result = decided.reply();
+            if (decided.commands().isEmpty()) return () -> onDecided(leading, result, reply);
             ClusterImage newest = leading.newest();
             for (Command command : decided.commands()) {
                 settings.metadataVersions().check(command, newest);
                 newest = newest.apply(command);
             }
             CompletableFuture<Long> applied = raft.propose(leading.epoch(), decided.commands());
-            Role.Leading next = new Role.Leading(leading.epoch(), newest, applied, leading.nodes(), leading.upkeep());
-            return () -> onDecided(next, answer, reply);
+            Role.Leading next = new Role.Leading(leading.epoch(), newest, applied, leading.nodes(), leading.tasks());
+            return () -> onDecided(next, result, reply);
         } catch (RuntimeException | StackOverflowError failure) {
             return () -> reply.completeExceptionally(told(failure));
         }
     }
 
     /// The term may have ended while the decision was made. Then its image is not the newest one of any later term.
-    private <R> void onDecided(Role.Leading after, R answer, CompletableFuture<R> reply) {
+    private <R> void onDecided(Role.Leading after, R result, CompletableFuture<R> reply) {
         if (role instanceof Role.Leading now && now.epoch() == after.epoch()) role = after;
-        // What a reply says may rest on a decision before it, so it waits for that one at least.
+        // A response may depend on an earlier decision, so even one without commands waits for that to commit.
         var _ = after.last().whenComplete((index, failure) -> {
-            if (failure == null) reply.complete(answer);
+            if (failure == null) reply.complete(result);
             else reply.completeExceptionally(failure);
         });
     }
 
-    /// Whoever asked is answered, and the controller goes on: a decision that fails has changed nothing yet, and what a
-    /// request says must not end one controller after the other.
+    /// A failed decision has changed nothing, so the request fails and the controller continues. Otherwise one bad
+    /// request could stop one controller after another.
     private static ApiException told(Throwable failure) {
-        if (failure instanceof ApiException refused) return refused;
+        if (failure instanceof ApiException rejected) return rejected;
         LOG.atError().setCause(failure).log("the controller failed to process a metadata change");
         return new UnknownServerException("the controller failed to process the request", failure);
     }

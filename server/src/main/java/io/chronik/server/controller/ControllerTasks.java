@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the controller does by itself from time to time, in one term: it empties nodes that are drained, lets internal
-/// topics grow, gives leadership back, adds voters, removes tokens that are over, and writes down how far the nodes'
-/// disks are. On the controller's lane.
+/// The controller's periodic tasks for one term. They move replicas off draining nodes, grow internal topics,
+/// restore preferred leaders, add voters, remove expired delegation tokens, and record each node's metadata index.
+/// Runs on the controller's lane.
 final class ControllerTasks {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerTasks.class);
     private static final long DRAIN_MS = 1_000;
@@ -50,7 +50,7 @@ final class ControllerTasks {
     private final List<Task> tasks = new ArrayList<>();
     private boolean ended;
 
-    /// Of the quorum: whom it is asked, how many voters it should have, and how nodes reach each other.
+    /// What is needed to add voters: the quorum, the target number of voters, and the listener between nodes.
     record Voters(MetadataLog raft, String clusterId, int wanted, String listener) {
         private static final int WANTED = 3;
         private static final String LISTENER = "CONTROLLER";
@@ -95,7 +95,7 @@ final class ControllerTasks {
         return set == null ? TOKENS_MS : Long.parseLong(set.trim());
     }
 
-    /// `setting` says how many replicas the topic of a coordinator is to have.
+    /// `setting` names the target replication factor of a coordinator's topic.
     private static Task growth(String topic, String setting, ControllerSettings settings) {
         String set = settings.brokerProperties().get(setting);
         int replicationFactor = set == null ? INTERNAL_REPLICATION_FACTOR : Integer.parseInt(set.trim());
@@ -103,34 +103,35 @@ final class ControllerTasks {
     }
 
     void begin() {
-        tasks.forEach(this::plan);
-        planVoters();
+        tasks.forEach(this::schedule);
+        scheduleVoterCheck();
     }
 
     void end() {
         ended = true;
     }
 
-    /// The next time comes when this one is through: whoever can't commit makes no heap of proposals.
-    private void plan(Task task) {
+    /// The next run is scheduled when this one has completed, so a controller that cannot commit does not pile up
+    /// proposals.
+    private void schedule(Task task) {
         if (ended) return;
         lane.after(task.everyMs(), () -> {
             if (ended) return;
             var _ = decisions
                     .decide(newest -> new Decision<>(task.work().apply(newest), true))
-                    .whenComplete((_, _) -> lane.execute(() -> plan(task)));
+                    .whenComplete((_, _) -> lane.execute(() -> schedule(task)));
         });
     }
 
-    private void planVoters() {
+    private void scheduleVoterCheck() {
         if (ended) return;
         lane.after(VOTERS_MS, () -> {
             if (ended) return;
-            var _ = addVoter().whenComplete((_, _) -> lane.execute(this::planVoters));
+            var _ = addVoter().whenComplete((_, _) -> lane.execute(this::scheduleVoterCheck));
         });
     }
 
-    /// One at a time: the quorum takes no second change before the first is committed.
+    /// One at a time, because the quorum accepts no second voter change until the first is committed.
     private CompletableFuture<?> addVoter() {
         MetadataLog raft = voters.raft();
         boolean allVote = decisions.committed().nodes().keySet().stream()

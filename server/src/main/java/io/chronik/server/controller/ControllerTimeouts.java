@@ -2,14 +2,15 @@ package io.chronik.server.controller;
 
 import java.util.Map;
 
-/// How long the controller waits for what.
+/// The controller's timeouts and intervals.
 ///
-/// `liveness`: for heartbeats. `fetchTimeoutMs`: after that long a silence of the one before, this node leads.
-/// `balanceMs`: between two looks at who leads what; 0 is never.
+/// @param liveness the heartbeat timeouts
+/// @param fetchTimeoutMs how long the previous controller was silent before this node could be elected
+/// @param balanceMs the interval of preferred leader checks, or 0 to disable them
 public record ControllerTimeouts(NodeLiveness.Times liveness, long fetchTimeoutMs, long balanceMs) {
     private static final long TICKS_PER_SESSION = 4;
 
-    /// From settings under Kafka's names; what is not set has its default.
+    /// Reads the settings by their Kafka names, with defaults for those that are not set.
     public static ControllerTimeouts of(Map<String, String> settings) {
         long sessionMs = number(settings, "broker.session.timeout.ms", 2_000);
         boolean balances = !"false".equalsIgnoreCase(settings.get("auto.leader.rebalance.enable"));

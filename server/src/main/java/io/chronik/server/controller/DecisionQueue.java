@@ -7,13 +7,14 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the controller's decisions one at a time. Those about requests may take long, so they run on another thread,
-/// and the controller's lane stays free to answer heartbeats. Decisions that arrive meanwhile wait here, those that
-/// keep partitions available before those of clients. Belongs to the controller's lane; [ControllerService] bounds it.
+/// Runs the controller's decisions one at a time. Decisions about requests may take long, so they run on another
+/// thread, and the controller's lane stays free for heartbeats. Decisions that arrive meanwhile wait here, and
+/// those that keep partitions available go before those of clients. Owned by the controller's lane, and bounded by
+/// [ControllerService].
 final class DecisionQueue {
-    /// Who wants a decision.
+    /// Where a decision comes from.
     enum Origin {
-        /// Fencing, elections and upkeep. These use the state of the lane, so they run on it.
+        /// Fencing, elections and periodic tasks. They use state owned by the lane, so they run on it.
         CONTROLLER,
         /// ISR changes and producer ids.
         NODE,

@@ -22,24 +22,26 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.DescribeQuorumResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Sends to whom Raft says is the leader; the node itself over its own listener, like any other.
+/// Sends requests to the leader of the metadata quorum. If that is this node, they still go through its own
+/// listener.
 ///
-/// A leader that falls silent is given up as soon as there is another one: its answer, should it come, is not looked
-/// at.
+/// A request to an unresponsive leader is abandoned as soon as another leader is known, and a late response is
+/// ignored.
 public final class DirectControllerChannel implements ControllerChannel {
     static final long RETRY_MS = 20;
     static final long WATCH_MS = 50;
 
-    /// The node asked did nothing.
-    private static final Set<Errors> NOT_DONE = Set.of(Errors.NOT_CONTROLLER, Errors.NOT_LEADER_OR_FOLLOWER);
-    /// Not asked again when the first may have been done: the answer to the second would not tell about the first.
+    /// These errors mean that the request was not executed, so it can be retried.
+    private static final Set<Errors> NOT_EXECUTED = Set.of(Errors.NOT_CONTROLLER, Errors.NOT_LEADER_OR_FOLLOWER);
+    /// Not retried if the first attempt may have been executed, because the second response would not reveal the
+    /// first one's outcome.
     private static final Set<ApiKeys> ONLY_ONCE = Set.of(ApiKeys.ALTER_PARTITION);
 
     private final Lane lane;
     private final PeerNetwork peers;
     private final MetadataLog log;
 
-    /// `lane` is for this alone.
+    /// `lane` must not be shared.
     public DirectControllerChannel(Lane lane, PeerNetwork peers, MetadataLog log) {
         this.lane = lane;
         this.peers = peers;
@@ -49,10 +51,10 @@ public final class DirectControllerChannel implements ControllerChannel {
     @Override
     public <R extends AbstractResponse> CompletableFuture<R> send(
             AbstractRequest.Builder<?> request, long timeoutMs, Class<R> type) {
-        CompletableFuture<R> answer = new CompletableFuture<>();
-        PendingRequest<R> errand = new PendingRequest<>(request, lane.nowMs() + timeoutMs, type, answer);
-        lane.execute(errand::attempt);
-        return answer;
+        CompletableFuture<R> result = new CompletableFuture<>();
+        PendingRequest<R> pending = new PendingRequest<>(request, lane.nowMs() + timeoutMs, type, result);
+        lane.execute(pending::attempt);
+        return result;
     }
 
     @Override
@@ -71,13 +73,13 @@ public final class DirectControllerChannel implements ControllerChannel {
         var request = new DescribeQuorumRequest.Builder(
                 DescribeQuorumRequest.singletonRequest(Topic.CLUSTER_METADATA_TOPIC_PARTITION));
         long restMs = Math.max(1, deadlineMs - lane.nowMs());
-        var _ = send(request, restMs, DescribeQuorumResponse.class).whenComplete((answer, failure) -> {
+        var _ = send(request, restMs, DescribeQuorumResponse.class).whenComplete((result, failure) -> {
             if (failure != null) {
                 passed.completeExceptionally(failure);
                 return;
             }
-            long highWatermark = highWatermark(answer.data());
-            // A new leader does not know it before a majority has fetched from it.
+            long highWatermark = highWatermark(result.data());
+            // A new leader does not know the high watermark until a majority has fetched from it.
             if (highWatermark < 0) lane.after(RETRY_MS, () -> passBarrierAgain(deadlineMs, passed));
             else awaitApplied(highWatermark - 1, passed);
         });
@@ -94,34 +96,34 @@ public final class DirectControllerChannel implements ControllerChannel {
         });
     }
 
-    private static long highWatermark(DescribeQuorumResponseData answer) {
-        List<DescribeQuorumResponseData.TopicData> topics = answer.topics();
+    private static long highWatermark(DescribeQuorumResponseData result) {
+        List<DescribeQuorumResponseData.TopicData> topics = result.topics();
         if (topics.isEmpty() || topics.getFirst().partitions().isEmpty()) return -1;
         return topics.getFirst().partitions().getFirst().highWatermark();
     }
 
-    /// One request until it is answered; on the lane. `turn` counts attempts and pauses: what belongs to an earlier
-    /// turn is void.
+    /// One request with its retries, on the lane. `turn` counts attempts and backoffs, so that events of an earlier
+    /// turn are ignored.
     private final class PendingRequest<R extends AbstractResponse> {
         private final AbstractRequest.Builder<?> request;
         private final long deadlineMs;
         private final Class<R> type;
-        private final CompletableFuture<R> answer;
+        private final CompletableFuture<R> result;
         private int turn;
 
         PendingRequest(
-                AbstractRequest.Builder<?> request, long deadlineMs, Class<R> type, CompletableFuture<R> answer) {
+                AbstractRequest.Builder<?> request, long deadlineMs, Class<R> type, CompletableFuture<R> result) {
             this.request = request;
             this.deadlineMs = deadlineMs;
             this.type = type;
-            this.answer = answer;
+            this.result = result;
         }
 
         void attempt() {
-            int mine = ++turn;
+            int attemptTurn = ++turn;
             long restMs = deadlineMs - lane.nowMs();
             if (restMs <= 0) {
-                answer.completeExceptionally(
+                result.completeExceptionally(
                         new TimeoutException("timed out waiting for a response from the controller"));
                 return;
             }
@@ -132,39 +134,40 @@ public final class DirectControllerChannel implements ControllerChannel {
             }
             var _ = peers.to(leader.nodeId(), Purpose.CONTROLLER)
                     .send(request, (int) Math.min(restMs, Integer.MAX_VALUE))
-                    .whenComplete((got, failure) -> lane.execute(() -> onAnswer(mine, got, failure)));
-            watch(mine, leader);
+                    .whenComplete(
+                            (response, failure) -> lane.execute(() -> onResponse(attemptTurn, response, failure)));
+            watch(attemptTurn, leader);
         }
 
         private void pause() {
-            int mine = ++turn;
+            int attemptTurn = ++turn;
             lane.after(Math.clamp(deadlineMs - lane.nowMs(), 1, RETRY_MS), () -> {
-                if (mine == turn && !answer.isDone()) attempt();
+                if (attemptTurn == turn && !result.isDone()) attempt();
             });
         }
 
-        private void watch(int mine, Leader asked) {
+        private void watch(int attemptTurn, Leader asked) {
             lane.after(WATCH_MS, () -> {
-                if (mine != turn || answer.isDone()) return;
+                if (attemptTurn != turn || result.isDone()) return;
                 boolean another = log.leader().known() && !log.leader().equals(asked);
-                if (another) again(new DisconnectException("the controller has changed"));
-                else watch(mine, asked);
+                if (another) retry(new DisconnectException("the controller has changed"));
+                else watch(attemptTurn, asked);
             });
         }
 
-        private void onAnswer(int mine, @Nullable PeerResponse got, @Nullable Throwable failure) {
-            if (got != null) got.release().run(); // No answer of a controller has records.
-            if (mine != turn || answer.isDone()) return;
-            if (got == null) again(failure == null ? new DisconnectException() : failure);
-            else if (got.body().errorCounts().keySet().stream().anyMatch(NOT_DONE::contains)) pause();
-            else answer.complete(type.cast(got.body()));
+        private void onResponse(int attemptTurn, @Nullable PeerResponse response, @Nullable Throwable failure) {
+            if (response != null) response.release().run(); // Controller responses contain no records.
+            if (attemptTurn != turn || result.isDone()) return;
+            if (response == null) retry(failure == null ? new DisconnectException() : failure);
+            else if (response.body().errorCounts().keySet().stream().anyMatch(NOT_EXECUTED::contains)) pause();
+            else result.complete(type.cast(response.body()));
         }
 
-        /// It may have been done.
-        private void again(Throwable failure) {
+        /// Retries after an attempt that may have been executed.
+        private void retry(Throwable failure) {
             turn++;
-            boolean hopeless = failure instanceof UnsupportedVersionException;
-            if (hopeless || ONLY_ONCE.contains(request.apiKey())) answer.completeExceptionally(failure);
+            boolean permanent = failure instanceof UnsupportedVersionException;
+            if (permanent || ONLY_ONCE.contains(request.apiKey())) result.completeExceptionally(failure);
             else pause();
         }
     }

@@ -7,8 +7,8 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 
-/// A client's request on its way to the controller, which is to refuse what is wrong with it as if it had been asked
-/// itself. The library's own builders of some requests fail on what is wrong, or leave it out.
+/// Forwards a client's request to the controller unchanged, so that the controller rejects an invalid one as if it
+/// had received it directly. The library's own builders throw on some invalid requests, or drop the invalid parts.
 final class ForwardedRequestBuilder extends AbstractRequest.Builder<AbstractRequest> {
     private final ApiMessage data;
     private final AtomicInteger sent = new AtomicInteger();

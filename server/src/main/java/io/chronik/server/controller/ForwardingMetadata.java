@@ -16,13 +16,12 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicRe
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// The metadata as every node offers it: decided here when this node is the controller, otherwise by the controller,
-/// which is sent the request as it came. In both cases the answer waits here, and nowhere else, until this node is as
-/// far as the request's row says.
+/// The [MetadataService] of every node. It handles a request locally if this node is the controller, and otherwise
+/// forwards it unchanged. In both cases the response then waits here, and nowhere else, until this node has caught
+/// up as far as the request's [ControllerRequest#respondWhen] demands.
 ///
-/// A request whose answer was lost is sent again. The controller knows it by its [IdempotencyKey], so topics that it
-/// made
-/// the first time are its own; [RetriedResponses] has the rest.
+/// A request whose response was lost is retried. The controller recognizes the topics that the first attempt
+/// created by the request's [IdempotencyKey], and [RetriedResponses] corrects the other responses.
 public final class ForwardingMetadata implements MetadataService {
     private static final long MIN_TIMEOUT_MS = 5_000;
     private static final long MAX_TIMEOUT_MS = 60_000;
@@ -33,8 +32,8 @@ public final class ForwardingMetadata implements MetadataService {
     private final AppliedImage image;
     private final Supplier<CompletableFuture<Void>> done;
 
-    /// `local` decides when this node leads. `done` completes when this node's replicas are as the image's listeners
-    /// were told.
+    /// `local` is used while this node is the controller. `done` completes when this node's replicas match the
+    /// published image.
     public ForwardingMetadata(
             int self,
             MetadataService local,
@@ -70,16 +69,16 @@ public final class ForwardingMetadata implements MetadataService {
 
     @Override
     public <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(
-            ControllerRequest<Q, A> what, Q request) {
+            ControllerRequest<Q, A> spec, Q request) {
         IdempotencyKey.renew(request);
         ClusterImage before = image.current();
         CompletableFuture<A> answer = local.controllerId() == self
-                ? local.submit(what, request)
+                ? local.submit(spec, request)
                         .exceptionallyCompose(failure -> notLeading(failure)
-                                ? sendOn(what, request, before, true)
+                                ? forward(spec, request, before, true)
                                 : CompletableFuture.failedFuture(failure))
-                : sendOn(what, request, before, false);
-        return switch (what.respondWhen()) {
+                : forward(spec, request, before, false);
+        return switch (spec.respondWhen()) {
             case COMMITTED -> answer;
             case PUBLISHED -> answer.thenCompose(decided -> image.published().thenApply(_ -> decided));
             case REPLICAS_UPDATED ->
@@ -88,19 +87,20 @@ public final class ForwardingMetadata implements MetadataService {
         };
     }
 
-    /// Completes when this node's image has all that the controller had committed when it answered. `repeated`: it may
-    /// have been carried out before.
-    @SuppressWarnings("unchecked") // The API decides the type of its answer's data.
-    private <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> sendOn(
-            ControllerRequest<Q, A> what, Q request, ClusterImage before, boolean repeated) {
-        ForwardedRequestBuilder errand = new ForwardedRequestBuilder(what.api(), request);
-        long timeoutMs = Math.clamp(what.timeoutMs().applyAsInt(request), MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
+    /// Completes when this node has applied everything that the controller had committed when it responded.
+    /// `repeated` means that the request may have been executed before.
+    @SuppressWarnings("unchecked") // The API decides the type of the response.
+    private <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> forward(
+            ControllerRequest<Q, A> spec, Q request, ClusterImage before, boolean repeated) {
+        ForwardedRequestBuilder builder = new ForwardedRequestBuilder(spec.api(), request);
+        long timeoutMs = Math.clamp(spec.timeoutMs().applyAsInt(request), MIN_TIMEOUT_MS, MAX_TIMEOUT_MS);
         CompletableFuture<A> answer = controller
-                .send(errand, timeoutMs, AbstractResponse.class)
+                .send(builder, timeoutMs, AbstractResponse.class)
                 .thenApply(response -> (A) compacted(response.data()));
-        if (what.respondWhen() == ControllerRequest.RespondWhen.COMMITTED) return answer;
+        if (spec.respondWhen() == ControllerRequest.RespondWhen.COMMITTED) return answer;
         return answer.thenCompose(decided -> controller.barrier(timeoutMs).thenApply(_ -> {
-            if (repeated || errand.timesSent() > 1) RetriedResponses.settle(request, decided, before, image.current());
+            if (repeated || builder.timesSent() > 1)
+                RetriedResponses.correct(request, decided, before, image.current());
             return decided;
         }));
     }

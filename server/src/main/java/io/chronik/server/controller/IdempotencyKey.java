@@ -7,15 +7,15 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/// By what the controller knows a request that comes to it again, for its answer was lost: a tagged field, which the
-/// node writes that the request came to. What a client may have put there is gone by then (see [Requester]).
+/// A tagged field by which the controller recognizes a request that is retried after its response was lost. The
+/// node that received the request writes it, after [Requester] has removed any tagged fields of the client.
 final class IdempotencyKey {
     /// Far above the tags that Kafka gives to fields.
     private static final int TAG = 30_018;
 
     private IdempotencyKey() {}
 
-    /// Each time that something is asked for it is another request.
+    /// Gives the request a new key. Each submission is a new request; only its retries share the key.
     static void renew(ApiMessage request) {
         List<RawTaggedField> tags = request.unknownTaggedFields();
         tags.removeIf(tag -> tag.tag() == TAG);
@@ -33,6 +33,6 @@ final class IdempotencyKey {
             ByteBuffer field = ByteBuffer.wrap(tag.data());
             return new IdempotentTopicIds(new Uuid(field.getLong(), field.getLong()));
         }
-        return _ -> Uuid.randomUuid(); // A node of an earlier release marks nothing.
+        return _ -> Uuid.randomUuid(); // Nodes of earlier releases send no key.
     }
 }

@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
-/// Of a request that comes again when its answer was lost. Half of an id follows from the request's mark and the
-/// name, by which the request knows its own topics. The other half is random: a topic that was deleted meanwhile
-/// and is made again is another one.
+/// Generates topic ids by which a retried CreateTopics recognizes the topics that it has already created. Half of
+/// an id is derived from the request's idempotency key and the topic name. The other half is random, so a topic
+/// that was deleted in between and is created again gets a different id.
 record IdempotentTopicIds(Uuid mark) implements TopicIds {
     @Override
     public Uuid next(String topic) {
@@ -20,7 +20,7 @@ record IdempotentTopicIds(Uuid mark) implements TopicIds {
         return id.getMostSignificantBits() == half(topic);
     }
 
-    /// Positive, so that no id begins with a dash when it is printed, which tools take for an option.
+    /// Positive, so that no printed id starts with a dash, which tools would take for an option.
     private long half(String topic) {
         byte[] name = topic.getBytes(StandardCharsets.UTF_8);
         byte[] both = ByteBuffer.allocate(2 * Long.BYTES + name.length)

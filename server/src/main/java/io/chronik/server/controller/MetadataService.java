@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 
 /// The cluster's metadata as the rest of a node uses it.
 public interface MetadataService {
-    /// The current image; changes only by committed entries.
+    /// The current image, which contains only committed entries.
     ClusterImage image();
 
     /// The node id of the active controller, or -1 while there is none.
@@ -15,12 +15,13 @@ public interface MetadataService {
 
     String clusterId();
 
-    /// `listener` is told after each change, in order, a little after [image()][#image] shows it; it must not
-    /// block. It is first told the present image as a whole, with an empty one as `before`.
+    /// `listener` is notified of each change, in order, slightly after [image()][#image] shows it. It must not
+    /// block. Its first notification is the whole current image, with an empty one as `before`.
     void addListener(ImageListener listener);
 
-    /// Asks the controller. The future completes when what it decided is committed, and as far as the request's row
-    /// says, true here: whoever got the answer reads his own write. It completes exceptionally with a Kafka
-    /// `ApiException` (NOT_CONTROLLER, REQUEST_TIMED_OUT...) when the whole request failed.
-    <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(ControllerRequest<Q, A> what, Q request);
+    /// Submits a request to the controller. The future completes when the decision is committed and this node has
+    /// caught up as far as [ControllerRequest#respondWhen] demands, so a client reads its own writes on this node.
+    /// If the whole request fails, it completes with a Kafka `ApiException` such as NOT_CONTROLLER or
+    /// REQUEST_TIMED_OUT.
+    <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(ControllerRequest<Q, A> spec, Q request);
 }

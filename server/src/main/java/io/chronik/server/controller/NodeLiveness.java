@@ -10,18 +10,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes live, as the controller knows it: each has a deadline that its heartbeats move on. When the
-/// connection that carried the last one closes, a shorter time begins, in which the node may come back on another.
+/// The controller's view of which nodes are alive. Each node has a deadline that its heartbeats extend. When the
+/// connection of its last heartbeat closes, a shorter grace period begins, in which it may reconnect.
 ///
-/// Only time in which the controller itself ran counts: after a pause it was not there to hear anybody. Belongs to
-/// the controller's lane.
+/// Time during which the controller itself was paused does not count, because it could not have received
+/// heartbeats. Owned by the controller's lane.
 public final class NodeLiveness {
-    /// `sessionMs`: the longest silence. `graceMs`: after the connection closed. `tickMs`: how often the controller
-    /// looks, and thereby notices that it was paused itself.
+    /// @param sessionMs the longest time without a heartbeat
+    /// @param graceMs the time to reconnect after the connection has closed
+    /// @param tickMs how often the controller checks, which also lets it detect its own pauses
     public record Times(long sessionMs, long graceMs, long tickMs) {}
 
-    /// A registration that is taken to be dead.
-    public record Expired(int node, long epoch, String why) {}
+    /// A registration whose deadline has passed, with the reason for the log.
+    public record Expired(int node, long epoch, String reason) {}
 
     public static final long NO_CONNECTION = -1;
 
@@ -30,9 +31,9 @@ public final class NodeLiveness {
         long deadlineMs;
         long connection = NO_CONNECTION;
         boolean closed;
-        /// What the node must have applied before it may lead.
+        /// The index that the node must have applied before it is unfenced.
         long neededIndex;
-        /// What it has applied.
+        /// The index that it has applied.
         long index = -1;
 
         Session(long epoch, long deadlineMs, long neededIndex) {
@@ -51,9 +52,8 @@ public final class NodeLiveness {
         this.dueMs = nowMs;
     }
 
-    /// This node becomes the controller. Every registered node has a full session to be heard in; the former
-    /// controller was silent for `silentMs` already, or this node would not be it. `appliedIndex` holds all
-    /// registrations.
+    /// This node has become the controller. Every registered node gets a full session timeout, except the former
+    /// controller, which has already been silent for `silentMs`. `appliedIndex` covers all registrations.
     public void onTakeOver(
             Collection<NodeImage> nodes, int formerController, long silentMs, long appliedIndex, long nowMs) {
         sessions.clear();
@@ -64,26 +64,26 @@ public final class NodeLiveness {
         dueMs = nowMs;
     }
 
-    /// A process registers; what it needs is known when its registration is committed.
+    /// A process is registering. The index that it must reach is known once its registration is committed.
     public void onRegistering(int node, long epoch, long nowMs) {
         Session present = sessions.get(node);
         if (present != null && present.epoch >= epoch) return;
         sessions.put(node, new Session(epoch, nowMs + times.sessionMs(), Long.MAX_VALUE));
     }
 
-    /// The registration is committed, at most at `index`.
+    /// The registration has been committed at or before `index`.
     public void onRegistered(int node, long epoch, long index) {
         Session session = of(node, epoch);
         if (session != null && session.neededIndex == Long.MAX_VALUE) session.neededIndex = index;
     }
 
-    /// The registration `epoch`, which is the present one, is heard on `connection`. Tells whether it has the
-    /// metadata that it needs in order to lead.
+    /// Records a heartbeat of the current registration `epoch` on `connection`. Returns whether the node has caught
+    /// up enough to be unfenced.
     public boolean onHeartbeat(int node, long epoch, long connection, long index, long nowMs) {
         Session session = sessions.get(node);
         if (session != null && session.epoch > epoch) return false;
         if (session == null || session.epoch < epoch) {
-            // Nothing is known of its registration here, so what is needed is unknown too, until a take-over says so.
+            // The registration is unknown here, and so is the index to reach, until a takeover sets it.
             session = new Session(epoch, 0, Long.MAX_VALUE);
             sessions.put(node, session);
         }
@@ -101,7 +101,7 @@ public final class NodeLiveness {
         close(session, nowMs);
     }
 
-    /// Nobody listens where the node should be, and it has not been heard since the take-over.
+    /// The node's port refuses connections. This counts only if it has sent no heartbeat since the takeover.
     public void onRefused(int node, long epoch, long nowMs) {
         Session session = of(node, epoch);
         if (session != null && session.connection == NO_CONNECTION) close(session, nowMs);
@@ -112,7 +112,7 @@ public final class NodeLiveness {
         session.deadlineMs = Math.min(session.deadlineMs, nowMs + times.graceMs());
     }
 
-    /// The registrations whose time is up; each is named once. Called when [due][#nextDueMs] says so, or late.
+    /// Returns each expired registration once. Called at [#nextDueMs] or later.
     public List<Expired> expired(long nowMs) {
         long lateMs = nowMs - dueMs;
         if (lateMs > times.sessionMs() / 4) {
@@ -135,7 +135,7 @@ public final class NodeLiveness {
         return expired;
     }
 
-    /// When to look next.
+    /// When to call [#expired] next.
     public long nextDueMs(long nowMs) {
         long next = nowMs + times.tickMs();
         for (Session session : sessions.values()) next = Math.min(next, session.deadlineMs);
@@ -152,13 +152,13 @@ public final class NodeLiveness {
         return true;
     }
 
-    /// Whether the present registration of the node was heard since this node is the controller, and is not gone.
+    /// Whether the node has sent a heartbeat to this controller, and that connection is still open.
     public boolean isHeard(int node) {
         Session session = sessions.get(node);
         return session != null && session.connection != NO_CONNECTION && !session.closed;
     }
 
-    /// How far each node that was heard has the metadata on its disk.
+    /// The metadata index that each node last reported.
     public List<NodeIndex> indexes() {
         List<NodeIndex> indexes = new ArrayList<>();
         sessions.forEach((node, session) -> {

@@ -1,12 +1,12 @@
 package io.chronik.server.controller;
 
-/// Finds out whether a node's process is there at all.
+/// Detects that a node's process has exited.
 @FunctionalInterface
 public interface NodeProbe {
-    /// Nobody to ask.
+    /// Detects nothing.
     NodeProbe NONE = (_, _) -> {};
 
-    /// Connects to the node's internal listener once, and runs `refused`, on any thread, if nobody listens there.
-    /// Says nothing about a node that does not answer.
+    /// Connects to the node's internal listener once, and runs `refused`, on any thread, if the connection is
+    /// refused. A node that is merely unresponsive is not reported.
     void probe(int nodeId, Runnable refused);
 }

@@ -22,16 +22,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// The controller's care for the nodes, from when this node becomes the controller until it no longer is: it takes
-/// registrations and heartbeats, and fences who is not heard. On the controller's lane.
+/// Handles the registrations and heartbeats of nodes for one term of this controller, and fences the nodes that
+/// miss their heartbeats. Runs on the controller's lane.
 final class NodeSupervision {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSupervision.class);
 
-    /// What decides: the controller as it is in this term.
+    /// The controller in this term.
     interface Decisions {
         <R> CompletableFuture<R> decide(Function<ClusterImage, Decision<R>> decision);
 
-        /// With everything proposed.
+        /// The image with all proposals applied.
         ClusterImage newest();
 
         ClusterImage committed();
@@ -43,9 +43,9 @@ final class NodeSupervision {
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
     private final NodeLiveness liveness;
-    /// Of nodes that stop: the index at which others lead.
+    /// For each node in controlled shutdown, the index by which its partitions have new leaders.
     private final Map<Integer, Long> shutdownIndexes = new HashMap<>();
-    /// By node, as told in the log.
+    /// The last epoch that was logged for each node.
     private final Map<Integer, Long> registeredEpochs = new HashMap<>();
     private Lane.Timer timer = () -> {};
     private boolean ended;
@@ -69,13 +69,13 @@ final class NodeSupervision {
     void begin(int formerController, long silentMs, NodeProbe probe) {
         ClusterImage image = decisions.committed();
         liveness.onTakeOver(image.nodes().values(), formerController, silentMs, image.appliedIndex(), lane.nowMs());
-        propose(newest -> membership(newest).overdue());
+        propose(newest -> lifecycle(newest).overdue());
         for (NodeImage node : image.nodes().values()) {
             if (node.id() != self && !node.fenced()) {
                 probe.probe(node.id(), () -> lane.execute(() -> onRefused(node.id(), node.epoch())));
             }
         }
-        look();
+        checkDeadlines();
     }
 
     /// This node is no longer the controller.
@@ -90,7 +90,7 @@ final class NodeSupervision {
 
     CompletableFuture<Registered> register(NodeRegistration process) {
         CompletableFuture<Registered> registered = decisions.decide(newest -> {
-            Decision<Registered> decision = membership(newest).register(process, liveness::isHeard);
+            Decision<Registered> decision = lifecycle(newest).register(process, liveness::isHeard);
             liveness.onRegistering(process.nodeId(), decision.reply().epoch(), lane.nowMs());
             return decision;
         });
@@ -102,14 +102,14 @@ final class NodeSupervision {
         long index = decisions.committed().appliedIndex();
         lane.execute(() -> {
             liveness.onRegistered(process.nodeId(), done.epoch(), index);
-            // A node asks again when the answer is late.
-            Long told = registeredEpochs.put(process.nodeId(), done.epoch());
-            if (told == null || told != done.epoch()) tell(process, done);
+            // A node repeats its registration if the response is late, so log each epoch once.
+            Long logged = registeredEpochs.put(process.nodeId(), done.epoch());
+            if (logged == null || logged != done.epoch()) logRegistration(process, done);
         });
     }
 
-    private void tell(NodeRegistration process, Registered done) {
-        var line = done.lostData() ? LOG.atError() : aboutNode(process.nodeId());
+    private void logRegistration(NodeRegistration process, Registered done) {
+        var line = done.lostData() ? LOG.atError() : logAbout(process.nodeId());
         line.addKeyValue("node", process.nodeId())
                 .addKeyValue("epoch", done.epoch())
                 .log(
@@ -119,74 +119,74 @@ final class NodeSupervision {
                                 : "node registered; it stays fenced until it has caught up with the metadata");
     }
 
-    /// This node's own session tells the same, in the same log.
-    private LoggingEventBuilder aboutNode(int id) {
+    /// Events about this node are logged by its own session already.
+    private LoggingEventBuilder logAbout(int id) {
         return id == self ? LOG.atDebug() : LOG.atInfo();
     }
 
-    CompletableFuture<BrokerHeartbeatResponseData> heartbeat(BrokerHeartbeatRequestData beat, long connection) {
-        NodeImage node = NodeLifecycle.checked(decisions.newest(), beat.brokerId(), beat.brokerEpoch());
-        boolean caughtUp =
-                liveness.onHeartbeat(node.id(), node.epoch(), connection, beat.currentMetadataOffset(), lane.nowMs());
-        Optional<Function<ClusterImage, Decision<Boolean>>> change = change(node, beat, caughtUp);
-        if (change.isEmpty()) return CompletableFuture.completedFuture(answer(beat, caughtUp));
-        return decisions.decide(change.get()).thenApply(_ -> answer(beat, caughtUp));
+    CompletableFuture<BrokerHeartbeatResponseData> heartbeat(BrokerHeartbeatRequestData heartbeat, long connection) {
+        NodeImage node = NodeLifecycle.checked(decisions.newest(), heartbeat.brokerId(), heartbeat.brokerEpoch());
+        boolean caughtUp = liveness.onHeartbeat(
+                node.id(), node.epoch(), connection, heartbeat.currentMetadataOffset(), lane.nowMs());
+        Optional<Function<ClusterImage, Decision<Boolean>>> change = change(node, heartbeat, caughtUp);
+        if (change.isEmpty()) return CompletableFuture.completedFuture(response(heartbeat, caughtUp));
+        return decisions.decide(change.get()).thenApply(_ -> response(heartbeat, caughtUp));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> change(
-            NodeImage node, BrokerHeartbeatRequestData beat, boolean caughtUp) {
+            NodeImage node, BrokerHeartbeatRequestData heartbeat, boolean caughtUp) {
         return switch (node.state()) {
-            case FENCED -> whenFenced(node, beat, caughtUp);
-            case ACTIVE -> whenActive(node, beat);
-            case SHUTTING_DOWN -> whenShuttingDown(node, beat);
+            case FENCED -> whenFenced(node, heartbeat, caughtUp);
+            case ACTIVE -> whenActive(node, heartbeat);
+            case SHUTTING_DOWN -> whenShuttingDown(node, heartbeat);
         };
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenFenced(
-            NodeImage node, BrokerHeartbeatRequestData beat, boolean caughtUp) {
-        if (beat.wantFence() || beat.wantShutDown() || !caughtUp) return Optional.empty();
-        aboutNode(node.id())
+            NodeImage node, BrokerHeartbeatRequestData heartbeat, boolean caughtUp) {
+        if (heartbeat.wantFence() || heartbeat.wantShutDown() || !caughtUp) return Optional.empty();
+        logAbout(node.id())
                 .addKeyValue("node", node.id())
                 .addKeyValue("epoch", node.epoch())
                 .log("node unfenced; it can lead partitions and rejoin ISRs");
-        return Optional.of(newest -> membership(newest).unfence(node.id(), node.epoch()));
+        return Optional.of(newest -> lifecycle(newest).unfence(node.id(), node.epoch()));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenActive(
-            NodeImage node, BrokerHeartbeatRequestData beat) {
-        if (beat.wantShutDown()) {
+            NodeImage node, BrokerHeartbeatRequestData heartbeat) {
+        if (heartbeat.wantShutDown()) {
             LOG.atInfo()
                     .addKeyValue("node", node.id())
                     .log("node began a controlled shutdown; its partitions get new leaders and it leaves their ISRs");
-            return Optional.of(newest -> membership(newest).beginShutdown(node.id(), node.epoch()));
+            return Optional.of(newest -> lifecycle(newest).beginShutdown(node.id(), node.epoch()));
         }
-        if (!beat.wantFence()) return Optional.empty();
-        aboutNode(node.id())
+        if (!heartbeat.wantFence()) return Optional.empty();
+        logAbout(node.id())
                 .addKeyValue("node", node.id())
                 .log("node fenced: it asked to be, because its replicas are not open");
         return Optional.of(fence(node));
     }
 
     private Optional<Function<ClusterImage, Decision<Boolean>>> whenShuttingDown(
-            NodeImage node, BrokerHeartbeatRequestData beat) {
-        if (!beat.wantShutDown() || !mayStop(node)) return Optional.empty();
+            NodeImage node, BrokerHeartbeatRequestData heartbeat) {
+        if (!heartbeat.wantShutDown() || !mayStop(node)) return Optional.empty();
         shutdownIndexes.remove(node.id());
-        aboutNode(node.id()).addKeyValue("node", node.id()).log("node fenced: its controlled shutdown is complete");
+        logAbout(node.id()).addKeyValue("node", node.id()).log("node fenced: its controlled shutdown is complete");
         return Optional.of(fence(node));
     }
 
     private Function<ClusterImage, Decision<Boolean>> fence(NodeImage node) {
-        return newest -> membership(newest).fence(node.id(), node.epoch());
+        return newest -> lifecycle(newest).fence(node.id(), node.epoch());
     }
 
-    /// What it led is led by others, and they know.
+    /// Whether the node's partitions have new leaders, and the other nodes have applied that.
     private boolean mayStop(NodeImage node) {
         ClusterImage committed = decisions.committed();
         boolean known = committed
                 .node(node.id())
                 .filter(one -> one.state() == NodeImage.State.SHUTTING_DOWN)
                 .isPresent();
-        if (!known || !membership(committed).mayStop(node.id())) return false;
+        if (!known || !lifecycle(committed).mayStop(node.id())) return false;
         long index = shutdownIndexes.computeIfAbsent(node.id(), _ -> committed.appliedIndex());
         List<Integer> others = committed.nodes().values().stream()
                 .filter(other -> other.mayLead() && other.id() != self)
@@ -195,35 +195,35 @@ final class NodeSupervision {
         return liveness.haveApplied(others, index);
     }
 
-    private BrokerHeartbeatResponseData answer(BrokerHeartbeatRequestData beat, boolean caughtUp) {
+    private BrokerHeartbeatResponseData response(BrokerHeartbeatRequestData heartbeat, boolean caughtUp) {
         boolean fenced = decisions
                 .committed()
-                .node(beat.brokerId())
+                .node(heartbeat.brokerId())
                 .map(NodeImage::fenced)
                 .orElse(true);
         return new BrokerHeartbeatResponseData()
                 .setIsCaughtUp(caughtUp)
                 .setIsFenced(fenced)
-                .setShouldShutDown(beat.wantShutDown() && fenced);
+                .setShouldShutDown(heartbeat.wantShutDown() && fenced);
     }
 
     void onDisconnected(int node, long connection) {
         liveness.onDisconnected(node, connection, lane.nowMs());
-        plan();
+        scheduleCheck();
     }
 
     private void onRefused(int node, long epoch) {
         if (ended) return;
         liveness.onRefused(node, epoch, lane.nowMs());
-        plan();
+        scheduleCheck();
     }
 
-    private void look() {
+    private void checkDeadlines() {
         if (ended) return;
         for (NodeLiveness.Expired expired : liveness.expired(lane.nowMs())) {
             if (expired.node() != self) fence(expired);
         }
-        plan();
+        scheduleCheck();
     }
 
     private void fence(NodeLiveness.Expired expired) {
@@ -234,24 +234,24 @@ final class NodeSupervision {
             LOG.atWarn()
                     .addKeyValue("node", expired.node())
                     .addKeyValue("epoch", expired.epoch())
-                    .log("node fenced: {}; its partitions get new leaders and it leaves their ISRs", expired.why());
+                    .log("node fenced: {}; its partitions get new leaders and it leaves their ISRs", expired.reason());
         }
         shutdownIndexes.remove(expired.node());
         propose(newest ->
-                membership(newest).fence(expired.node(), expired.epoch()).commands());
+                lifecycle(newest).fence(expired.node(), expired.epoch()).commands());
     }
 
-    private void plan() {
+    private void scheduleCheck() {
         timer.cancel();
         long nowMs = lane.nowMs();
-        timer = lane.after(liveness.nextDueMs(nowMs) - nowMs, this::look);
+        timer = lane.after(liveness.nextDueMs(nowMs) - nowMs, this::checkDeadlines);
     }
 
     private void propose(Function<ClusterImage, List<Command>> commands) {
         var _ = decisions.decide(newest -> new Decision<>(commands.apply(newest), true));
     }
 
-    private NodeLifecycle membership(ClusterImage image) {
+    private NodeLifecycle lifecycle(ClusterImage image) {
         return new NodeLifecycle(image, settings, catalog);
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 
-/// Asks nodes for a sign of life.
+/// Probes nodes with a DescribeCluster request.
 public final class PeerProbe implements NodeProbe {
     private static final int TIMEOUT_MS = 1_000;
 

@@ -8,12 +8,12 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// A process' registration, as Kafka's brokers say it to their controller: the data directory is the one log
-/// directory, and the end of the metadata that was found on the disk stands where Kafka has the epoch before.
+/// Parses a BrokerRegistration request. Its single log directory is the data directory, and the field for the
+/// previous broker epoch carries the last metadata index that the node found on its disk.
 final class RegistrationRequests {
     private RegistrationRequests() {}
 
-    /// @throws InvalidRequestException when it is not such a request
+    /// @throws InvalidRequestException if the request does not follow these conventions
     static NodeRegistration of(BrokerRegistrationRequestData request) {
         if (request.brokerId() < 0) throw new InvalidRequestException("Invalid node id " + request.brokerId() + ".");
         if (request.logDirs().size() != 1) {

@@ -8,11 +8,11 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// For whom a node asks the controller. It stands in the request as a tagged field, which the node that the client is
-/// connected to writes in place of anything that the client may have put there, and which only nodes can send.
+/// The client on whose behalf a node sends a request to the controller. It travels as a tagged field, which the
+/// receiving node writes after removing the client's own tagged fields, so a client cannot forge it.
 ///
-/// @param clientId empty for a client that has none
-/// @param version of its request; on the way to the controller it may become another
+/// @param clientId empty if the client has none
+/// @param version the version of the client's request; the forwarded request may have another
 public record Requester(KafkaPrincipal principal, String clientId, short version) {
     /// Far above the tags that Kafka gives to fields.
     private static final int TAG = 30_017;
@@ -29,7 +29,7 @@ public record Requester(KafkaPrincipal principal, String clientId, short version
 
     public void writeTo(ApiMessage request) {
         List<RawTaggedField> tags = request.unknownTaggedFields();
-        tags.clear(); // Nobody here knows them.
+        tags.clear(); // Drop the client's unknown tagged fields.
         byte[][] texts = {
             bytes(principal.getPrincipalType()), bytes(principal.getName()), bytes(clientId),
         };
@@ -39,12 +39,12 @@ public record Requester(KafkaPrincipal principal, String clientId, short version
         tags.add(new RawTaggedField(TAG, field.array()));
     }
 
-    /// It asks for itself: nobody was written.
+    /// Whether a node sent the request on its own behalf.
     boolean isNode() {
         return equals(NOBODY);
     }
 
-    /// Anonymous, when no node wrote anybody.
+    /// Anonymous if the request has no such field.
     public static Requester of(ApiMessage request) {
         for (RawTaggedField tag : request.unknownTaggedFields()) {
             if (tag.tag() == TAG) return read(ByteBuffer.wrap(tag.data()));

@@ -12,42 +12,44 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicRe
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/// What the answer to a repeated request says about the first, which may have been carried out: a topic that is gone
-/// was deleted, and one that has the partitions asked for has grown. (Topics that were made are known by their ids.)
+/// Corrects the response to a retried request whose first attempt may have succeeded. A topic that existed before
+/// and is now gone was deleted, and one that now has the requested partition count was grown. Created topics need
+/// no correction, because the controller recognizes them by their ids.
 final class RetriedResponses {
     private RetriedResponses() {}
 
-    /// Corrects `answer`. `before` is what this node knew when it was asked, `now` what it knows with the answer.
-    static void settle(ApiMessage request, ApiMessage answer, ClusterImage before, ClusterImage now) {
-        if (answer instanceof DeleteTopicsResponseData deleted) {
-            for (DeletableTopicResult topic : deleted.responses()) settle(topic, before);
-        } else if (answer instanceof CreatePartitionsResponseData grown
+    /// Corrects `response` in place. `before` is this node's image when the request arrived, and `now` its image
+    /// after the response.
+    static void correct(ApiMessage request, ApiMessage response, ClusterImage before, ClusterImage now) {
+        if (response instanceof DeleteTopicsResponseData deleted) {
+            for (DeletableTopicResult topic : deleted.responses()) correct(topic, before);
+        } else if (response instanceof CreatePartitionsResponseData grown
                 && request instanceof CreatePartitionsRequestData asked) {
-            for (CreatePartitionsTopicResult topic : grown.results()) settle(topic, asked, before, now);
+            for (CreatePartitionsTopicResult topic : grown.results()) correct(topic, asked, before, now);
         }
     }
 
-    private static void settle(DeletableTopicResult answer, ClusterImage before) {
-        Errors error = Errors.forCode(answer.errorCode());
+    private static void correct(DeletableTopicResult response, ClusterImage before) {
+        Errors error = Errors.forCode(response.errorCode());
         if (error != Errors.UNKNOWN_TOPIC_OR_PARTITION && error != Errors.UNKNOWN_TOPIC_ID) return;
-        Optional<TopicImage> gone = answer.topicId().equals(Uuid.ZERO_UUID)
-                ? Optional.ofNullable(answer.name()).flatMap(before::topic)
-                : before.topic(answer.topicId());
-        gone.ifPresent(topic -> answer.setErrorCode(Errors.NONE.code())
+        Optional<TopicImage> gone = response.topicId().equals(Uuid.ZERO_UUID)
+                ? Optional.ofNullable(response.name()).flatMap(before::topic)
+                : before.topic(response.topicId());
+        gone.ifPresent(topic -> response.setErrorCode(Errors.NONE.code())
                 .setErrorMessage(null)
                 .setName(topic.name())
                 .setTopicId(topic.id()));
     }
 
-    private static void settle(
-            CreatePartitionsTopicResult answer,
+    private static void correct(
+            CreatePartitionsTopicResult response,
             CreatePartitionsRequestData request,
             ClusterImage before,
             ClusterImage now) {
-        if (answer.errorCode() != Errors.INVALID_PARTITIONS.code()) return;
-        int wanted = request.topics().find(answer.name()).count();
-        if (partitions(before, answer.name()) < wanted && partitions(now, answer.name()) == wanted)
-            answer.setErrorCode(Errors.NONE.code()).setErrorMessage(null);
+        if (response.errorCode() != Errors.INVALID_PARTITIONS.code()) return;
+        int wanted = request.topics().find(response.name()).count();
+        if (partitions(before, response.name()) < wanted && partitions(now, response.name()) == wanted)
+            response.setErrorCode(Errors.NONE.code()).setErrorMessage(null);
     }
 
     private static int partitions(ClusterImage image, String topic) {

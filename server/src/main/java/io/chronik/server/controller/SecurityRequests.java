@@ -34,7 +34,7 @@ import org.apache.kafka.common.requests.DeleteAclsResponse;
 import org.apache.kafka.common.requests.ExpireDelegationTokenResponse;
 import org.apache.kafka.common.requests.RenewDelegationTokenResponse;
 
-/// Rows like those of [ControllerRequests], for users and what each may do.
+/// The entries of [ControllerRequests] for ACLs, SCRAM users, quotas and delegation tokens.
 final class SecurityRequests {
     private SecurityRequests() {}
 
@@ -43,13 +43,13 @@ final class SecurityRequests {
                     ApiKeys.CREATE_ACLS,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> admitted(AclChanges.create(asked, on.newest()), on),
+                    (request, context) -> admitted(AclChanges.create(request, context.newest()), context),
                     CreateAclsResponse::new);
 
     public static final ControllerRequest<DeleteAclsRequestData, DeleteAclsResponseData> DELETE_ACLS =
             new ControllerRequest<>(
                     ApiKeys.DELETE_ACLS,
-                    new Work.Decide<>((asked, on) -> AclChanges.delete(asked, on.newest())),
+                    new Work.Decide<>((request, context) -> AclChanges.delete(request, context.newest())),
                     DeleteAclsResponse::new,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs);
@@ -59,7 +59,7 @@ final class SecurityRequests {
                     ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> admitted(ScramUsers.alter(asked, on.newest()), on),
+                    (request, context) -> admitted(ScramUsers.alter(request, context.newest()), context),
                     AlterUserScramCredentialsResponse::new);
 
     public static final ControllerRequest<AlterClientQuotasRequestData, AlterClientQuotasResponseData>
@@ -67,14 +67,15 @@ final class SecurityRequests {
                     ApiKeys.ALTER_CLIENT_QUOTAS,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) ->
-                            QuotaChanges.alter(asked, on.newest(), on.settings().memory()),
+                    (request, context) -> QuotaChanges.alter(
+                            request, context.newest(), context.settings().memory()),
                     AlterClientQuotasResponse::new);
 
     public static final ControllerRequest<CreateDelegationTokenRequestData, CreateDelegationTokenResponseData>
             CREATE_DELEGATION_TOKEN = new ControllerRequest<>(
                     ApiKeys.CREATE_DELEGATION_TOKEN,
-                    new Work.Decide<>((asked, on) -> admitted(tokens(asked, on).create(asked, Uuid.randomUuid()), on)),
+                    new Work.Decide<>((request, context) ->
+                            admitted(tokens(request, context).create(request, Uuid.randomUuid()), context)),
                     DelegationTokens::response,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs);
@@ -84,7 +85,7 @@ final class SecurityRequests {
                     ApiKeys.RENEW_DELEGATION_TOKEN,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> tokens(asked, on).renew(asked),
+                    (request, context) -> tokens(request, context).renew(request),
                     RenewDelegationTokenResponse::new);
 
     public static final ControllerRequest<ExpireDelegationTokenRequestData, ExpireDelegationTokenResponseData>
@@ -92,20 +93,20 @@ final class SecurityRequests {
                     ApiKeys.EXPIRE_DELEGATION_TOKEN,
                     PUBLISHED,
                     ControllerRequest::defaultTimeoutMs,
-                    (asked, on) -> tokens(asked, on).expire(asked),
+                    (request, context) -> tokens(request, context).expire(request),
                     ExpireDelegationTokenResponse::new);
 
     /// Fails the whole request when what it adds exceeds a memory limit.
-    private static <A> Decision<A> admitted(Decision<A> decision, ControllerRequest.Context on) {
-        new MetadataAdmission(on.newest(), on.settings().memory()).admitSecurity(decision.commands());
+    private static <A> Decision<A> admitted(Decision<A> decision, ControllerRequest.Context context) {
+        new MetadataAdmission(context.newest(), context.settings().memory()).admitSecurity(decision.commands());
         return decision;
     }
 
-    private static DelegationTokens tokens(ApiMessage asked, ControllerRequest.Context on) {
+    private static DelegationTokens tokens(ApiMessage request, ControllerRequest.Context context) {
         return new DelegationTokens(
-                on.newest(),
-                on.settings().brokerProperties(),
-                Requester.of(asked).principal(),
+                context.newest(),
+                context.settings().brokerProperties(),
+                Requester.of(request).principal(),
                 System.currentTimeMillis());
     }
 

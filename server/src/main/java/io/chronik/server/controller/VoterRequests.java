@@ -6,15 +6,15 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 
-/// What clients may leave out of requests about voters, and can't read in the answers.
+/// Completes requests about voters, and adapts their responses to older versions.
 final class VoterRequests {
-    /// Earlier versions of DescribeQuorum can't say where voters are, nor on which directory.
+    /// Earlier versions of DescribeQuorum have no fields for addresses and directory ids.
     private static final int FIRST_VERSION_WITH_NODES = 2;
     private static final String LISTENER = ControllerService.RAFT_LISTENER;
 
     private VoterRequests() {}
 
-    /// An operator need not know where the node listens: it has registered that.
+    /// Fills in the node's registered address, so that an operator need not give it.
     static AddRaftVoterRequestData withAddress(AddRaftVoterRequestData request, ClusterImage image) {
         if (!request.listeners().isEmpty()) return request;
         AddRaftVoterRequestData complete = request.duplicate();
@@ -30,13 +30,13 @@ final class VoterRequests {
         return complete;
     }
 
-    static DescribeQuorumResponseData described(DescribeQuorumResponseData answer, short version) {
-        if (version >= FIRST_VERSION_WITH_NODES) return answer;
-        answer.setNodes(new DescribeQuorumResponseData.NodeCollection());
-        answer.topics().stream()
+    static DescribeQuorumResponseData described(DescribeQuorumResponseData response, short version) {
+        if (version >= FIRST_VERSION_WITH_NODES) return response;
+        response.setNodes(new DescribeQuorumResponseData.NodeCollection());
+        response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .flatMap(quorum -> Stream.concat(quorum.currentVoters().stream(), quorum.observers().stream()))
                 .forEach(replica -> replica.setReplicaDirectoryId(Uuid.ZERO_UUID));
-        return answer;
+        return response;
     }
 }

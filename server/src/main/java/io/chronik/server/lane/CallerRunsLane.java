@@ -5,17 +5,19 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A lane without a thread of its own: whoever adds an event to an idle strand drains it, up to a bound per turn; what
-/// is left goes to the workers. So an event usually runs on the thread that caused it, with no hand-over. The
-/// queue is unbounded; what feeds it is bounded at the rim (requests in flight, sync rounds, timers).
+/// A [Lane] without a thread of its own. The thread that adds an event to an idle lane runs the queue, up to a
+/// limit per turn, and hands the rest to the workers. So an event usually runs on the thread that caused it,
+/// without a context switch.
+///
+/// The queue is unbounded, but its sources are bounded: requests in flight, group commits and timers.
 final class CallerRunsLane implements Lane {
     private static final int EVENTS_PER_TURN = 128;
 
     private final String name;
-    private final Lanes strands;
+    private final Lanes lanes;
     private final Clock clock;
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
-    /// Events added and not finished; whoever raises it from 0 drains.
+    /// The number of unfinished events. The thread that raises it from 0 runs the queue.
     private final AtomicInteger unfinished = new AtomicInteger();
 
     /// Calls `event` back after a while, on any thread.
@@ -23,9 +25,9 @@ final class CallerRunsLane implements Lane {
         Timer after(long delayMs, Runnable event);
     }
 
-    CallerRunsLane(String name, Lanes strands, Clock clock) {
+    CallerRunsLane(String name, Lanes lanes, Clock clock) {
         this.name = name;
-        this.strands = strands;
+        this.lanes = lanes;
         this.clock = clock;
     }
 
@@ -40,14 +42,14 @@ final class CallerRunsLane implements Lane {
             run(events.remove());
             if (unfinished.decrementAndGet() == 0) return;
         }
-        strands.continueLater(this::drain);
+        lanes.continueLater(this::drain);
     }
 
     private void run(Runnable event) {
         try {
             event.run();
         } catch (Throwable failure) {
-            strands.onEventFailed(name, failure);
+            lanes.onEventFailed(name, failure);
         }
     }
 
@@ -58,6 +60,6 @@ final class CallerRunsLane implements Lane {
 
     @Override
     public long nowMs() {
-        return strands.nowMs();
+        return lanes.nowMs();
     }
 }

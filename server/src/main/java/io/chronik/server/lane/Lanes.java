@@ -15,18 +15,18 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes [lanes][Lane], and owns the threads behind them: a few workers (for blocking work at the rim and for strands
-/// whose turn was over) and one timer.
+/// Creates [lanes][Lane] and owns the threads behind them: one timer, and a few workers for blocking work and for
+/// lanes that have used up their turn.
 ///
-/// An event that throws has broken its owner's state for all anyone knows: `onFailure` is told the lane's name and the
-/// cause, and the node stops.
+/// An event that throws may have left its lane's state inconsistent. So `onFailure` is called with the lane's name
+/// and the cause, and the node stops.
 public final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
     private static final int WORKERS = 2;
 
     private final java.util.concurrent.ExecutorService workers =
             Executors.newFixedThreadPool(WORKERS, named("chronik-worker-"));
-    /// A thread only while there is something to do.
+    /// Its thread exists only while there is work.
     private final ThreadPoolExecutor background = new ThreadPoolExecutor(
             1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("chronik-background-"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named("chronik-timer-"));
@@ -44,8 +44,8 @@ public final class Lanes implements AutoCloseable {
         return new CallerRunsLane(name, this, this::schedule);
     }
 
-    /// The same with the timers of `clock`, on whose thread they run: that spares an idle node a second thread that
-    /// wakes up, where what a timer causes happens on that thread anyway.
+    /// The same, with timers that run on the thread of `clock`. Where a timer's work ends up on that thread anyway,
+    /// this saves an idle node from waking a second thread.
     public Lane lane(String name, Lane clock) {
         return new CallerRunsLane(name, this, clock::after);
     }
@@ -63,7 +63,7 @@ public final class Lanes implements AutoCloseable {
         try {
             workers.execute(turn);
         } catch (RejectedExecutionException closing) {
-            turn.run(); // The node is stopping: what was accepted is still finished, on this thread.
+            turn.run(); // The node is stopping. Finish the accepted work on this thread.
         }
     }
 
@@ -73,8 +73,8 @@ public final class Lanes implements AutoCloseable {
         return () -> scheduled.cancel(false);
     }
 
-    /// Runs `task` on the background thread again and again, `pauseMs` after its last end, first after one pause. One
-    /// task at a time: it may be heavy.
+    /// Runs `task` repeatedly on the background thread, with `pauseMs` before each run. Tasks run one at a time, so
+    /// they may be heavy.
     public void every(long pauseMs, Runnable task) {
         schedule(
                 pauseMs,

@@ -1,4 +1,7 @@
-/// Production lanes: strands that whoever finds them idle drains.
+/// The production implementation of `Lane`, the serial executor that owns each piece of mutable state, and the few
+/// threads behind all lanes.
+///
+/// Start reading at [CallerRunsLane], then [Lanes].
 @NullMarked
 package io.chronik.server.lane;
 

@@ -11,7 +11,8 @@ import java.util.function.DoubleSupplier;
 /// at a time.
 public final class RunQueue implements DoubleSupplier {
     private final Path proc;
-    /// Of the host, as the run queue is: a container's share of them says nothing about it. -1 until it is read.
+    /// The host's CPU count, because the run queue is the host's too, whatever a container's share. -1 until it is
+    /// read.
     private long cpuCount = -1;
 
     public RunQueue(Path proc) {

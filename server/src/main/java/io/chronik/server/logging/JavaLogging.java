@@ -8,7 +8,7 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Brings what the JDK and libraries log through `java.util.logging` from WARNING on into our log, one line each.
+/// Routes WARNING and more severe messages of `java.util.logging` into the node's log, one line each.
 public final class JavaLogging extends Handler {
     private final SimpleFormatter formatter = new SimpleFormatter();
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.slf4j.event.KeyValuePair;
 
-/// For machines: one object per line, with the key-values as fields of their own.
+/// The JSON log format: one object per line, with each key-value pair as a field.
 ///
 ///     {"time":"…","level":"INFO","logger":"io.chronik.server.Node","thread":"main","message":"started","nodeId":1}
 final class JsonLine implements LineFormat {

@@ -10,10 +10,10 @@ import io.chronik.metadata.config.Printable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Sets logback up in code, found as a service: reading an XML file would take a tenth of the time a start may take.
-/// Who names a file with `-Dlogback.configurationFile` gets that instead.
+/// Configures Logback in code, as a service provider, because parsing an XML file would take a tenth of the startup
+/// time budget. `-Dlogback.configurationFile` overrides it.
 ///
-/// Chronik's own events from INFO, those of libraries from WARN; `CHRONIK_LOG_LEVEL` changes the first.
+/// Chronik logs from INFO and libraries from WARN. `CHRONIK_LOG_LEVEL` changes Chronik's level.
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogSetUp extends ContextAwareBase implements Configurator {
     static final String OURS = "io.chronik";

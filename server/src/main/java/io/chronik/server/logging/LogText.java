@@ -3,7 +3,8 @@ package io.chronik.server.logging;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
-/// Text that is safe in a log: a peer that chooses a name can neither end a line nor paint a terminal nor fill a disk.
+/// Escapes and truncates text for the log, so that a name chosen by a peer cannot forge a line, control a terminal
+/// or fill the disk.
 final class LogText {
     static final int MAX_VALUE_CHARS = 256;
     static final int MAX_MESSAGE_CHARS = 2_000;
@@ -35,7 +36,7 @@ final class LogText {
         }
     }
 
-    /// Neither a control character nor one that turns the direction of writing, ends a line, or is half of a pair.
+    /// Excludes control characters, bidirectional overrides, line separators and surrogates.
     private static boolean isPrintable(char c) {
         if (c < 0x7f) return c >= ' ';
         return switch (Character.getType(c)) {

@@ -9,14 +9,13 @@ import java.util.TreeMap;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
-/// The levels at which this process logs, by logger, to be read and changed while it runs (KIP-412). Any thread.
-/// Kafka's word for the root logger is `root`.
+/// Reads and changes log levels at run time (KIP-412). As in Kafka, the root logger is named `root`. Thread-safe.
 public final class LoggerLevels {
     public static final String ROOT = "root";
 
     private LoggerLevels() {}
 
-    /// The level in force of every logger that exists, sorted by name. Empty when another logging library is in use.
+    /// The effective level of every existing logger, sorted by name. Empty if another logging library is in use.
     public static SortedMap<String, String> all() {
         SortedMap<String, String> levels = new TreeMap<>();
         context().ifPresent(context -> {

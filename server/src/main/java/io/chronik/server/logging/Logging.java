@@ -1,9 +1,9 @@
 package io.chronik.server.logging;
 
-/// How this process logs. Logback finds its set-up in [LogSetUp] by itself; this is for what the command line decides.
-/// Logs go to stderr: stdout belongs to the banner, the ready line, and what commands print.
+/// The system properties and environment variables that [LogSetUp] reads. Logs go to stderr, because stdout is for
+/// the banner, the ready line and the output of commands.
 public final class Logging {
-    /// System property and environment variable that name the format before anything is logged.
+    /// The properties take effect only if they are set before anything is logged.
     public static final String FORMAT_PROPERTY = "chronik.log.format";
 
     static final String FORMAT_VARIABLE = "CHRONIK_LOG_FORMAT";

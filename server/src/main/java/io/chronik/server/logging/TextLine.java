@@ -5,7 +5,7 @@ import ch.qos.logback.classic.spi.IThrowableProxy;
 import java.util.List;
 import org.slf4j.event.KeyValuePair;
 
-/// For people: time, level and logger in columns, the message, then what it is about.
+/// The text log format: time, level and logger in columns, then the message and its key-value pairs.
 ///
 ///     2026-11-23T16:04:40.123Z INFO  Node             started  nodeId=1 clusterId=4L6g3nShT-eMCtK--X86sw
 final class TextLine implements LineFormat {
@@ -37,7 +37,7 @@ final class TextLine implements LineFormat {
         if (quoted) line.append('"');
     }
 
-    /// What went wrong and where, on the same line: the nearest frames of each cause.
+    /// Appends each cause with its top stack frames, on the same line.
     private static void appendFailure(StringBuilder line, IThrowableProxy thrown) {
         line.append(' ');
         IThrowableProxy each = thrown;

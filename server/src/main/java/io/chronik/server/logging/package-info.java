@@ -1,4 +1,7 @@
-/// How this process logs: one line per event, text or JSON, and the levels of its loggers.
+/// The process's log output: one line per event, as text or JSON, with untrusted text escaped. Log levels can be
+/// changed at run time. Relies on Logback.
+///
+/// Start reading at [LogSetUp].
 @NullMarked
 package io.chronik.server.logging;
 

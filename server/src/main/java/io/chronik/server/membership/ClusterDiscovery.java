@@ -26,35 +26,36 @@ import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClust
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks for the cluster of a node with an empty data directory, until it is found or this node has to begin it.
+/// Runs on a node with an empty data directory. It polls the configured nodes until it finds a cluster to join, or
+/// its [Policy] lets it bootstrap one.
 ///
-/// Every node answers those who look, from its first moment on: [#response].
+/// Every node responds to these queries from the moment its internal listener is bound; see [#response].
 public final class ClusterDiscovery {
     static final long PAUSE_MS = 100;
 
-    /// A waiting node says what for when that changes, and this often.
+    /// A waiting node logs what it waits for at this interval, and whenever that changes.
     static final long REMIND_MS = 10_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterDiscovery.class);
 
-    /// Asks whoever listens at an address, within a second. A failure counts as silence.
+    /// Queries the node at an address, with a timeout of a second. A failure counts as no response.
     public interface Query {
         CompletionStage<PeerState> send(HostPort address);
     }
 
-    /// How the responses lead to a cluster.
+    /// Decides from the responses whether to join, bootstrap or wait.
     public interface Policy {
-        /// Addresses of all that may know something.
+        /// The addresses to query.
         List<HostPort> targets();
 
-        /// `answers` by address; an address without one is silent.
+        /// An address that is missing from `states` has not responded.
         ///
-        /// @throws UnusableDataDirectory when the nodes are of different clusters
-        Action next(Map<HostPort, PeerState> answers);
+        /// @throws UnusableDataDirectory if the nodes belong to different clusters
+        Action next(Map<HostPort, PeerState> states);
     }
 
-    private final Policy formation;
-    private final Query question;
+    private final Policy policy;
+    private final Query query;
     private final Lane lane;
     private final CompletableFuture<Action> done = new CompletableFuture<>();
     /// Written on the lane.
@@ -62,13 +63,13 @@ public final class ClusterDiscovery {
 
     private long remindAtMs;
 
-    public ClusterDiscovery(Policy formation, Query question, Lane lane) {
-        this.formation = formation;
-        this.question = question;
+    public ClusterDiscovery(Policy policy, Query query, Lane lane) {
+        this.policy = policy;
+        this.query = query;
         this.lane = lane;
     }
 
-    /// The rule that the configuration of a node asks for.
+    /// The policy for a node's configuration.
     public static Policy policy(int nodeId, Uuid directoryId, ClusterConfig cluster) {
         return cluster.initialVoters().isEmpty()
                 ? new DynamicBootstrap(nodeId, directoryId, cluster.dynamicQuorum(), cluster.members())
@@ -77,19 +78,20 @@ public final class ClusterDiscovery {
 
     /// [Action.Found] or [Action.Join]; fails with [UnusableDataDirectory].
     public CompletableFuture<Action> start() {
-        lane.execute(this::round);
+        lane.execute(this::poll);
         return done;
     }
 
-    /// For whom it waits, in words. Any thread.
+    /// What the node is waiting for, for the operator. Thread-safe.
     public List<String> missing() {
         return missing;
     }
 
-    /// The identity of the node whose data directory is new, written there.
+    /// Initializes the new data directory as `next` says, and returns the node's identity.
     ///
-    /// @param wantedClusterId the cluster's id that the operator gave, for a new one or to be sure
-    /// @throws UnusableDataDirectory when the cluster is another one
+    /// @param wantedClusterId the configured cluster id: the id of a new cluster, or the one that an existing
+    ///     cluster must have
+    /// @throws UnusableDataDirectory if the existing cluster has another id
     public static NodeIdentity settle(
             Action next, int nodeId, Optional<String> wantedClusterId, MetadataDirectory directory, RaftSettings raft) {
         return switch (next) {
@@ -110,65 +112,66 @@ public final class ClusterDiscovery {
         };
     }
 
-    /// What a node says of itself before it takes part in anything: its cluster, or none, and who it is. Never before
-    /// it knows what is on its disk: the founder of a second cluster would take that for none. The protocol has no
-    /// field for the directory's id, and one for a rack that nobody asks for here.
+    /// The response of a node that has not joined the quorum yet: its cluster id, if any, and its identity. It must
+    /// not be sent before the node has read its disk, or another node could bootstrap a second cluster. The
+    /// protocol has no field for the directory id, so the otherwise unused rack field carries it.
     public static DescribeClusterResponseData response(
             Optional<String> clusterId, int nodeId, Uuid directoryId, HostPort internalAddress) {
-        DescribeClusterResponseData answer = new DescribeClusterResponseData()
+        DescribeClusterResponseData response = new DescribeClusterResponseData()
                 .setClusterId(clusterId.orElse(""))
                 .setControllerId(MetadataLog.Leader.NONE);
-        answer.brokers()
+        response.brokers()
                 .add(new DescribeClusterBroker()
                         .setBrokerId(nodeId)
                         .setHost(internalAddress.host())
                         .setPort(internalAddress.port())
                         .setRack(directoryId.toString()));
-        return answer;
+        return response;
     }
 
-    /// `answer` with the node's candidacy, in the field for authorized operations, which nobody asks for here either.
-    public static DescribeClusterResponseData withCandidacy(DescribeClusterResponseData answer, DynamicQuorum quorum) {
-        return answer.setClusterAuthorizedOperations(quorum.candidacy());
+    /// Adds the node's candidacy, in the otherwise unused field for authorized operations.
+    public static DescribeClusterResponseData withCandidacy(
+            DescribeClusterResponseData response, DynamicQuorum quorum) {
+        return response.setClusterAuthorizedOperations(quorum.candidacy());
     }
 
-    /// What such an answer, or a member's, says.
-    public static PeerState read(DescribeClusterResponseData answer) {
-        if (answer.errorCode() != 0) return new PeerState.NoResponse();
-        if (!answer.clusterId().isEmpty()) return new PeerState.Member(answer.clusterId());
-        if (answer.brokers().size() != 1) return new PeerState.NoResponse();
-        DescribeClusterBroker node = answer.brokers().iterator().next();
+    /// Parses such a response, or that of a running member.
+    public static PeerState read(DescribeClusterResponseData response) {
+        if (response.errorCode() != 0) return new PeerState.NoResponse();
+        if (!response.clusterId().isEmpty()) return new PeerState.Member(response.clusterId());
+        if (response.brokers().size() != 1) return new PeerState.NoResponse();
+        DescribeClusterBroker node = response.brokers().iterator().next();
         if (node.rack() == null) return new PeerState.NoResponse();
         return new PeerState.Discovering(
                 new BootstrapNode(
                         node.brokerId(), Uuid.fromString(node.rack()), new HostPort(node.host(), node.port())),
-                answer.clusterAuthorizedOperations());
+                response.clusterAuthorizedOperations());
     }
 
-    private void round() {
-        Map<HostPort, PeerState> answers = new ConcurrentHashMap<>();
+    private void poll() {
+        Map<HostPort, PeerState> states = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> asked = new ArrayList<>();
-        for (HostPort address : formation.targets()) {
-            asked.add(question.send(address)
-                    .thenAccept(answer -> answers.put(address, answer))
+        for (HostPort address : policy.targets()) {
+            asked.add(query.send(address)
+                    .thenAccept(response -> states.put(address, response))
                     .exceptionally(silent -> null)
                     .toCompletableFuture());
         }
         var _ = CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-                .thenRun(() -> lane.execute(() -> decide(answers)));
+                .thenRun(() -> lane.execute(() -> decide(states)));
     }
 
-    private void decide(Map<HostPort, PeerState> answers) {
+    private void decide(Map<HostPort, PeerState> states) {
         Action next;
         try {
-            next = formation.next(answers);
-        } catch (UnusableDataDirectory refused) {
-            done.completeExceptionally(refused);
+            next = policy.next(states);
+        } catch (UnusableDataDirectory unusable) {
+            done.completeExceptionally(unusable);
             return;
         }
         if (next instanceof Action.Wait(List<String> still)) {
             remind(still);
-            lane.after(PAUSE_MS, this::round);
+            lane.after(PAUSE_MS, this::poll);
         } else {
             done.complete(next);
         }

@@ -25,41 +25,42 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node's standing with the controller: it registers, tells again and again that it lives, is unfenced when its
-/// replicas are open and its metadata is recent, and is let go when it stops. Everything on its lane.
+/// This node's session with the controller. The node registers, sends heartbeats, is unfenced once its replicas are
+/// open and it has caught up with the metadata, and requests a controlled shutdown when it stops. Everything runs
+/// on the session's lane.
 ///
-///     Registering --accepted--> Fenced <--the controller says so--> Serving
+///     Registering --accepted--> Fenced <--heartbeat response--> Serving
 ///     any --the controller does not know this epoch--> Registering
-///     any --shutDown()--> leaving: the same, and each heartbeat asks to be let go
+///     any --shutDown()--> leaving: the same states, and each heartbeat requests a shutdown
 ///
-/// A node that the controller has not heard of for most of a session is *isolated*: it tells so, and takes no clients,
-/// because they would wait here for what the others no longer count. Safety does not rest on that: leader epochs give
-/// it. A node that is the controller itself is never isolated.
+/// A node that has had no heartbeat response for most of the session timeout is *isolated*. It stops serving
+/// clients, because they would wait here for partitions that are about to get other leaders. Safety does not depend
+/// on this; leader epochs provide it. The controller itself is never isolated.
 ///
-/// Isolation is measured on a [LoadAwareClock], so neither a pause of this node nor an overloaded machine causes it.
-/// Heartbeats keep real time: the controller's machine may not be overloaded.
+/// Isolation is measured on a [LoadAwareClock], so neither a pause of this node nor an overloaded machine causes
+/// it. Heartbeats are sent in real time, because the controller's machine might not be overloaded.
 public final class ControllerSession {
-    /// Told on the session's lane; must not block.
+    /// Called on the session's lane; must not block.
     public interface Events {
-        /// The node is registered, with this epoch; again after it was forgotten.
+        /// The node has registered with this epoch. Called again if it has to register again.
         void onRegistered(long nodeEpoch);
 
-        /// The controller counts on this node (true), or does not: see the class's comment.
+        /// True when the node is unfenced; false when it is fenced or isolated.
         void onServing(boolean serving);
     }
 
     /// The epoch of a node that is not registered.
     public static final long NO_EPOCH = -1;
 
-    /// Of the session's time-out, the part without an answer that makes a node isolated.
+    /// The fraction of the session timeout without a response after which a node is isolated.
     private static final double ISOLATED_AFTER = 0.8;
 
     static final long NO_LEADER_RETRY_MS = 20;
-    /// Between heartbeats of a node that could serve and is not let.
+    /// The heartbeat interval of a node that is ready but still fenced.
     static final long FENCED_BEAT_MS = 25;
-    /// The longest wait between two looks at the leader, and at whether this node is isolated.
+    /// The longest interval between checks for a new leader and for isolation.
     static final long WATCH_MS = 500;
-    /// How long a node that leaves waits for a sign of a controller that could take over what it leads.
+    /// How long a stopping node waits for any controller response before it gives up on a controlled shutdown.
     static final long LEAVE_ALONE_MS = 1_500;
     static final long REGISTER_RETRY_MS = 100;
 
@@ -81,18 +82,18 @@ public final class ControllerSession {
     private boolean replicasOpen;
     private boolean leaving;
     private boolean stopped;
-    private boolean told;
+    private boolean reportedServing;
     private long lastHeardMs;
     private long leavingSinceMs;
-    /// Counts requests; an answer to another one than the last is void.
-    private long asked;
+    /// Numbers the requests, so that only the response to the latest one is processed.
+    private long lastRequestId;
 
     private boolean waiting;
     private boolean sentReady;
     private boolean sentLeaving;
     private Lane.@Nullable Timer next;
     private @Nullable Leader lastLeader;
-    private @Nullable Errors lastRefusal;
+    private @Nullable Errors lastError;
 
     private enum State {
         REGISTERING,
@@ -100,7 +101,7 @@ public final class ControllerSession {
         SERVING
     }
 
-    /// `lane` is for this alone.
+    /// `lane` must not be shared.
     public ControllerSession(
             SessionSettings node,
             Lane lane,
@@ -118,37 +119,37 @@ public final class ControllerSession {
         this.onFatal = onFatal;
     }
 
-    /// Begins to register. The answer completes when the controller first counts on this node.
+    /// Starts to register. The future completes when the node is first unfenced.
     public CompletableFuture<Void> start() {
         lane.execute(() -> {
             lastHeardMs = nowMs();
 
-            speak();
+            send();
             watch();
         });
         return firstServing;
     }
 
-    /// The replicas that are assigned to this node are open: it may lead.
+    /// The node's replicas are open, so it may be unfenced.
     public void onReplicasOpen() {
         lane.execute(() -> {
             replicasOpen = true;
-            if (state == State.FENCED) speakNow();
+            if (state == State.FENCED) sendNow();
         });
     }
 
-    /// Raft has another leader, or none.
+    /// The metadata quorum's leader has changed, possibly to none.
     public void onLeader() {
-        lane.execute(this::speakNow);
+        lane.execute(this::sendNow);
     }
 
-    /// Asks to be let go; completes when this node leads nothing any more, or when nobody is there to say so. A node
-    /// that is never let go stops anyway, when its owner's patience ends.
+    /// Requests a controlled shutdown. Completes when the controller has moved this node's leaderships, or when no
+    /// controller responds. It may never complete, so the caller must apply a timeout.
     public CompletableFuture<Void> shutDown() {
         lane.execute(() -> {
             if (!leaving) leavingSinceMs = nowMs();
             leaving = true;
-            speakNow();
+            sendNow();
         });
         return mayShutDown;
     }
@@ -161,19 +162,19 @@ public final class ControllerSession {
         });
     }
 
-    /// Of the present registration, or [#NO_EPOCH]. Any thread.
+    /// The epoch of the current registration, or [#NO_EPOCH]. Thread-safe.
     public long epoch() {
         return epoch;
     }
 
-    private void speakNow() {
+    private void sendNow() {
         Leader leader = log.leader();
-        // An answer of the one asked last is still awaited, unless the asked one leads no more.
+        // Keep waiting for the outstanding response, unless the leader has changed.
         if (waiting && leader.equals(lastLeader)) return;
-        speak();
+        send();
     }
 
-    private void speak() {
+    private void send() {
         cancelNext();
         sentReady = ready();
         sentLeaving = leaving;
@@ -181,13 +182,13 @@ public final class ControllerSession {
         Leader leader = log.leader();
         if (isDeposed(leader)) {
             lastHeardMs = nowMs() - isolatedAfterMs() + deposedGraceMs();
-            lane.after(deposedGraceMs() + 1, this::sendClientsAwayIfIsolated);
+            lane.after(deposedGraceMs() + 1, this::stopServingIfIsolated);
         }
         lastLeader = leader;
-        long mine = ++asked;
+        long requestId = ++lastRequestId;
         waiting = leader.known();
         if (!waiting) {
-            speakAfter(NO_LEADER_RETRY_MS);
+            sendAfter(NO_LEADER_RETRY_MS);
             return;
         }
         PeerConnection connection = peers.to(leader.nodeId(), Purpose.HEARTBEAT);
@@ -196,7 +197,8 @@ public final class ControllerSession {
         long sentMs = nowMs();
         var _ = connection
                 .send(request(), (int) Math.max(1, node.sessionTimeoutMs() / 2))
-                .whenComplete((answer, failure) -> lane.execute(() -> onAnswer(mine, sentMs, answer, failure)));
+                .whenComplete(
+                        (response, failure) -> lane.execute(() -> onResponse(requestId, sentMs, response, failure)));
     }
 
     private AbstractRequest.Builder<? extends AbstractRequest> request() {
@@ -209,29 +211,29 @@ public final class ControllerSession {
         return replicasOpen || leaving;
     }
 
-    /// The controller saw it close too, and gives this node a moment to come back.
+    /// The controller has seen the connection close too, and fences this node unless it reconnects quickly.
     private void onClosed(int nodeId, Reason reason) {
         boolean broken = reason == Reason.CLOSED_BY_PEER || reason == Reason.TIMED_OUT;
-        if (broken && log.leader().nodeId() == nodeId) speak();
+        if (broken && log.leader().nodeId() == nodeId) send();
     }
 
-    private void onAnswer(long mine, long sentMs, @Nullable PeerResponse answer, @Nullable Throwable failure) {
-        if (answer != null) answer.release().run();
-        if (mine != asked || stopped) return;
+    private void onResponse(long requestId, long sentMs, @Nullable PeerResponse response, @Nullable Throwable failure) {
+        if (response != null) response.release().run();
+        if (requestId != lastRequestId || stopped) return;
         waiting = false;
-        if (answer == null) {
+        if (response == null) {
             LOG.atDebug().setCause(failure).log("no response from the controller");
-            speakAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
+            sendAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
             return;
         }
-        switch (answer.body()) {
+        switch (response.body()) {
             case BrokerRegistrationResponse registered ->
                 onRegistration(
                         Errors.forCode(registered.data().errorCode()),
                         registered.data().brokerEpoch(),
                         sentMs);
             case BrokerHeartbeatResponse heartbeat -> onHeartbeat(heartbeat.data(), sentMs);
-            default -> throw new IllegalStateException("not a registration or heartbeat response: " + answer.body());
+            default -> throw new IllegalStateException("not a registration or heartbeat response: " + response.body());
         }
     }
 
@@ -240,11 +242,11 @@ public final class ControllerSession {
             case NONE -> {
                 epoch = newEpoch;
                 state = State.FENCED;
-                lastRefusal = null;
+                lastError = null;
                 lastHeardMs = sentMs;
                 LOG.atInfo().addKeyValue("nodeEpoch", newEpoch).log("registered");
                 events.onRegistered(newEpoch);
-                speak();
+                send();
             }
             case INCONSISTENT_CLUSTER_ID -> {
                 stopped = true;
@@ -259,42 +261,42 @@ public final class ControllerSession {
                         + "); start the release that the other nodes run"));
             }
             default -> {
-                refused("the controller rejected this node's registration; retrying", error);
-                speakAfter(REGISTER_RETRY_MS);
+                logRejection("the controller rejected this node's registration; retrying", error);
+                sendAfter(REGISTER_RETRY_MS);
             }
         }
     }
 
-    private void onHeartbeat(BrokerHeartbeatResponseData answer, long sentMs) {
-        Errors error = Errors.forCode(answer.errorCode());
+    private void onHeartbeat(BrokerHeartbeatResponseData response, long sentMs) {
+        Errors error = Errors.forCode(response.errorCode());
         switch (error) {
             case NONE -> {
                 lastHeardMs = sentMs;
-                lastRefusal = null;
+                lastError = null;
                 boolean wasServing = state == State.SERVING;
-                state = answer.isFenced() ? State.FENCED : State.SERVING;
-                if (wasServing != (state == State.SERVING)) onFencing(answer.isFenced());
-                tell(state == State.SERVING);
-                if (leaving && answer.shouldShutDown()) mayShutDown.complete(null);
-                if (sentReady != ready() || sentLeaving != leaving) speak();
-                else speakAfter(state == State.FENCED && replicasOpen ? FENCED_BEAT_MS : beatMs());
+                state = response.isFenced() ? State.FENCED : State.SERVING;
+                if (wasServing != (state == State.SERVING)) onFencing(response.isFenced());
+                reportServing(state == State.SERVING);
+                if (leaving && response.shouldShutDown()) mayShutDown.complete(null);
+                if (sentReady != ready() || sentLeaving != leaving) send();
+                else sendAfter(state == State.FENCED && replicasOpen ? FENCED_BEAT_MS : beatMs());
             }
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
-                refused("this node's registration is no longer valid; registering again", error);
+                logRejection("this node's registration is no longer valid; registering again", error);
                 state = State.REGISTERING;
                 epoch = NO_EPOCH;
                 if (leaving) mayShutDown.complete(null); // There is nothing to hand over.
-                tell(false);
-                speak();
+                reportServing(false);
+                send();
             }
             default -> {
-                refused("the controller rejected a heartbeat", error);
-                speakAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
+                logRejection("the controller rejected a heartbeat", error);
+                sendAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
             }
         }
     }
 
-    /// A controller does not doubt that it lives itself: it hears itself only to know how far it has the metadata.
+    /// The controller never fences itself. It needs its own heartbeats only to record its metadata index.
     private long beatMs() {
         return log.leader().nodeId() == node.nodeId() ? node.sessionTimeoutMs() : node.heartbeatMs();
     }
@@ -309,18 +311,18 @@ public final class ControllerSession {
         if (!fenced) firstServing.complete(null);
     }
 
-    /// Once per kind, not per heartbeat: NOT_CONTROLLER is ordinary while an election settles.
-    private void refused(String what, Errors error) {
-        if (error == lastRefusal) return;
-        lastRefusal = error;
+    /// Logs each error once, not per heartbeat. NOT_CONTROLLER is normal during an election.
+    private void logRejection(String what, Errors error) {
+        if (error == lastError) return;
+        lastError = error;
         var line = error == Errors.NOT_CONTROLLER ? LOG.atDebug() : LOG.atWarn();
         line.addKeyValue("error", error).log(what);
     }
 
     private void watch() {
         if (stopped) return;
-        if (!log.leader().equals(lastLeader) && log.leader().known()) speak();
-        sendClientsAwayIfIsolated();
+        if (!log.leader().equals(lastLeader) && log.leader().known()) send();
+        stopServingIfIsolated();
         if (leaving && nowMs() - Math.max(lastHeardMs, leavingSinceMs) > LEAVE_ALONE_MS) mayShutDown.complete(null);
         lane.after(untilNextWatchMs(), this::watch);
     }
@@ -331,22 +333,23 @@ public final class ControllerSession {
         return untilIsolatedMs > 0 ? Math.min(longestMs, untilIsolatedMs) : longestMs;
     }
 
-    private void sendClientsAwayIfIsolated() {
+    private void stopServingIfIsolated() {
         if (stopped || !isolated()) return;
-        if (told)
+        if (reportedServing)
             LOG.atWarn()
                     .log("no heartbeat response from the controller for most of broker.session.timeout.ms;"
                             + " closing client connections");
-        tell(false);
+        reportServing(false);
     }
 
-    /// This node was the controller, and heard of itself all the time; the others have not heard of it for as long as
-    /// they wait before they elect another, which fences this node that much sooner.
+    /// Whether this node has just stopped being the controller. Its own heartbeats succeeded all along, but the
+    /// other nodes had not heard from it for a whole fetch timeout, so the new controller will fence it that much
+    /// sooner.
     private boolean isDeposed(Leader now) {
         return !leaving && lastLeader != null && lastLeader.nodeId() == node.nodeId() && now.nodeId() != node.nodeId();
     }
 
-    /// Enough for one heartbeat to the next controller: an election alone closes no client's connection.
+    /// Long enough for one heartbeat to the new controller, so that an election alone closes no client connection.
     private long deposedGraceMs() {
         return node.sessionTimeoutMs() - isolatedAfterMs();
     }
@@ -363,15 +366,15 @@ public final class ControllerSession {
         return (long) (ISOLATED_AFTER * node.sessionTimeoutMs());
     }
 
-    private void tell(boolean serving) {
-        if (told == serving) return;
-        told = serving;
+    private void reportServing(boolean serving) {
+        if (reportedServing == serving) return;
+        reportedServing = serving;
         events.onServing(serving);
     }
 
-    private void speakAfter(long delayMs) {
+    private void sendAfter(long delayMs) {
         cancelNext();
-        next = lane.after(delayMs, this::speak);
+        next = lane.after(delayMs, this::send);
     }
 
     private void cancelNext() {

@@ -14,12 +14,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 
-/// Which cluster a new node belongs to when it has only a list of addresses (`controller.quorum.bootstrap.servers`,
-/// KIP-853). Decides only; [ClusterDiscovery] sends the requests.
+/// The discovery policy for a node that has only a list of addresses (`controller.quorum.bootstrap.servers`,
+/// KIP-853). It only decides; [ClusterDiscovery] sends the requests.
 ///
-/// It joins the cluster of any listed node. Otherwise the candidate with the lowest id bootstraps one, once every
-/// listed node has responded that it has none and all candidates have the same list. All candidates then see the same
-/// nodes and agree on the lowest, so no second cluster can start (ADR 0061).
+/// The node joins the cluster of any listed node. Otherwise the candidate with the lowest id bootstraps one, once
+/// every listed node has responded that it has none and all candidates have the same list. All candidates then see
+/// the same nodes and agree on the lowest, so no second cluster can start (ADR 0061).
 ///
 /// @param addresses the list, without the entry that is known to be this node's
 public record DynamicBootstrap(int self, Uuid directoryId, DynamicQuorum quorum, List<HostPort> addresses)
@@ -34,16 +34,16 @@ public record DynamicBootstrap(int self, Uuid directoryId, DynamicQuorum quorum,
     }
 
     @Override
-    public Action next(Map<HostPort, PeerState> answers) {
-        Action joining = new StaticBootstrap(self, new TreeMap<>(), addresses).next(answers);
+    public Action next(Map<HostPort, PeerState> states) {
+        Action joining = new StaticBootstrap(self, new TreeMap<>(), addresses).next(states);
         if (joining instanceof Action.Join) return joining;
-        List<String> missing = obstacles(answers);
+        List<String> missing = obstacles(states);
         if (!missing.isEmpty()) return new Action.Wait(missing);
 
         SortedMap<Integer, BootstrapNode> others = new TreeMap<>();
         boolean listed = quorum.ownAddress() != null;
         for (HostPort address : addresses) {
-            if (!(answers.get(address) instanceof PeerState.Discovering(BootstrapNode node, int candidacy))) continue;
+            if (!(states.get(address) instanceof PeerState.Discovering(BootstrapNode node, int candidacy))) continue;
             if (isSelf(node)) listed = true;
             else if (candidacy != DynamicQuorum.NO_CANDIDATE) others.put(node.id(), node);
         }
@@ -62,11 +62,11 @@ public record DynamicBootstrap(int self, Uuid directoryId, DynamicQuorum quorum,
     }
 
     /// What keeps the listed nodes from agreeing on one of them.
-    private List<String> obstacles(Map<HostPort, PeerState> answers) {
+    private List<String> obstacles(Map<HostPort, PeerState> states) {
         List<String> missing = new ArrayList<>();
         Map<Integer, HostPort> addressOfId = new HashMap<>();
         for (HostPort address : addresses) {
-            if (!(answers.get(address) instanceof PeerState.Discovering(BootstrapNode node, int candidacy))) {
+            if (!(states.get(address) instanceof PeerState.Discovering(BootstrapNode node, int candidacy))) {
                 missing.add(silent(address));
             } else if (addressOfId.put(node.id(), address) != null || (node.id() == self && !isSelf(node))) {
                 missing.add("another node.id at " + address + ": id " + node.id() + " is in use or listed twice");

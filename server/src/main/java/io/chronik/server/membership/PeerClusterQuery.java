@@ -9,7 +9,7 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
-/// Asks nodes for their cluster, at addresses that the operator named.
+/// Asks the node at a configured address which cluster it belongs to.
 public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.Query {
     private static final int TIMEOUT_MS = 1_000;
 

@@ -14,7 +14,7 @@ import org.apache.kafka.common.requests.BrokerHeartbeatRequest;
 import org.apache.kafka.common.requests.BrokerRegistrationRequest;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// The two requests of a node's session.
+/// Builds the registration and heartbeat requests of a [ControllerSession].
 final class SessionRequests {
     private SessionRequests() {}
 

@@ -5,11 +5,12 @@ import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of itself when it registers, and how often it says that it lives.
+/// The fields of a node's registration, and the timing of its heartbeats.
 ///
-/// `endpoints` are all its listeners, the internal one too. `incarnation` is another for each start.
-/// `recoveredIndex` is the end of the metadata log as found on disk, before anything was fetched: it tells the
-/// controller whether the disk is an older one than the node once had.
+/// @param incarnation a new id for each start
+/// @param endpoints all its listeners, including the internal one
+/// @param recoveredIndex the end of the metadata log as found on disk, before anything was fetched. It lets the
+///     controller detect a disk that was rolled back
 public record SessionSettings(
         int nodeId,
         String clusterId,

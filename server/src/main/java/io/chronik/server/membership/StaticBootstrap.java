@@ -11,17 +11,19 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Which cluster a node with an empty data directory belongs to. Decides only; [ClusterDiscovery] asks.
+/// The discovery policy for a static list of voters (`controller.quorum.voters`). It only decides;
+/// [ClusterDiscovery] sends the requests.
 ///
-/// A new cluster is begun by one node, the founder: the one with the lowest id of those listed. It does so only when
-/// *all* the others have said that they know no cluster either. So a founder that lost its disk never begins a second
-/// cluster beside the one that it belongs to: some other node names that, or is down, and then the founder waits.
+/// The listed node with the lowest id bootstraps the cluster, but only after *all* the others have responded that
+/// they have none. So if that node loses its disk, it never bootstraps a second cluster: another node either
+/// reports the existing cluster, or is down, in which case it waits.
 ///
-/// All listed nodes vote from the first entry on.
+/// All listed nodes are voters from the first entry on.
 ///
 /// @param self this node's id
-/// @param initialVoters the nodes that form a new cluster, by id, with their internal addresses; empty when others do
-/// @param members internal addresses of nodes of a cluster that exists
+/// @param initialVoters the nodes that bootstrap a new cluster, by id, with their internal addresses; empty if this
+///     node only joins
+/// @param members the internal addresses of members of an existing cluster
 public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVoters, List<HostPort> members)
         implements ClusterDiscovery.Policy {
     public StaticBootstrap {
@@ -29,20 +31,20 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
         members = List.copyOf(members);
     }
 
-    /// What is at an address.
+    /// What a query found at an address.
     public sealed interface PeerState {
-        /// No answer, or none that a node gives.
+        /// No response, or not one of a node.
         record NoResponse() implements PeerState {}
 
-        /// Another that looks for its cluster. `candidacy` is its [DynamicQuorum#candidacy].
+        /// Another node that has no cluster yet. `candidacy` is its [DynamicQuorum#candidacy].
         record Discovering(BootstrapNode node, int candidacy) implements PeerState {}
 
         record Member(String clusterId) implements PeerState {}
     }
 
-    /// What to do with the answers.
+    /// What to do after a round of queries.
     public sealed interface Action {
-        /// This node begins a cluster, and `others` vote in it too.
+        /// This node bootstraps a cluster, with `others` as additional voters.
         record Bootstrap(List<BootstrapNode> others) implements Action {
             public Bootstrap {
                 others = List.copyOf(others);
@@ -51,7 +53,7 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
 
         record Join(String clusterId) implements Action {}
 
-        /// Ask again. `missing` says for whom, in words.
+        /// Query again. `missing` tells the operator what the node is waiting for.
         record Wait(List<String> missing) implements Action {
             public Wait {
                 missing = List.copyOf(missing);
@@ -70,35 +72,35 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
     }
 
     @Override
-    public Action next(Map<HostPort, PeerState> answers) {
+    public Action next(Map<HostPort, PeerState> states) {
         SortedMap<String, HostPort> clusters = new TreeMap<>();
-        answers.forEach((address, answer) -> {
-            if (answer instanceof PeerState.Member(String clusterId)) clusters.put(clusterId, address);
+        states.forEach((address, state) -> {
+            if (state instanceof PeerState.Member(String clusterId)) clusters.put(clusterId, address);
         });
         if (clusters.size() > 1) {
             throw new UnusableDataDirectory("the nodes named by --cluster or --join belong to different clusters: "
                     + clusters + "; name nodes of one cluster");
         }
         if (!clusters.isEmpty()) return new Action.Join(clusters.firstKey());
-        List<String> missing = missing(answers);
-        boolean founder = initialVoters.isEmpty() ? members.isEmpty() : initialVoters.firstKey() == self;
-        return founder && missing.isEmpty() ? new Action.Bootstrap(others(answers)) : new Action.Wait(missing);
+        List<String> missing = missing(states);
+        boolean bootstraps = initialVoters.isEmpty() ? members.isEmpty() : initialVoters.firstKey() == self;
+        return bootstraps && missing.isEmpty() ? new Action.Bootstrap(others(states)) : new Action.Wait(missing);
     }
 
-    private List<BootstrapNode> others(Map<HostPort, PeerState> answers) {
+    private List<BootstrapNode> others(Map<HostPort, PeerState> states) {
         List<BootstrapNode> others = new ArrayList<>();
         initialVoters.forEach((id, address) -> {
-            if (id != self && answers.get(address) instanceof PeerState.Discovering other) others.add(other.node());
+            if (id != self && states.get(address) instanceof PeerState.Discovering other) others.add(other.node());
         });
         return others;
     }
 
-    /// For whom the founder, or a node that joins, waits.
-    private List<String> missing(Map<HostPort, PeerState> answers) {
+    /// The nodes that this one must still wait for.
+    private List<String> missing(Map<HostPort, PeerState> states) {
         List<String> missing = new ArrayList<>();
         initialVoters.forEach((id, address) -> {
             if (id == self) return;
-            switch (answers.getOrDefault(address, new PeerState.NoResponse())) {
+            switch (states.getOrDefault(address, new PeerState.NoResponse())) {
                 case PeerState.Discovering there
                 when there.node().id() == id -> {
                     if (initialVoters.firstKey().equals(id))
@@ -113,7 +115,7 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
         });
         if (initialVoters.size() > 1) return missing; // The other addresses are of nodes that join later.
         for (HostPort address : members) {
-            if (!(answers.get(address) instanceof PeerState.Member)) missing.add("a member of a cluster at " + address);
+            if (!(states.get(address) instanceof PeerState.Member)) missing.add("a member of a cluster at " + address);
         }
         return missing;
     }

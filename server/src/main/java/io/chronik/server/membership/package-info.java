@@ -1,6 +1,7 @@
-/// This node as one of its cluster: how it finds the cluster
-/// ([ClusterDiscovery][io.chronik.server.membership.ClusterDiscovery]),
-/// and how it stands with the controller ([ControllerSession][io.chronik.server.membership.ControllerSession]).
+/// This node's membership in its cluster. [ClusterDiscovery] finds or bootstraps the cluster at the first start.
+/// [ControllerSession] then registers with the controller, sends heartbeats, and requests a controlled shutdown.
+///
+/// Start reading at [ControllerSession]. Relies on `server.peer` and `server.quorum`.
 @NullMarked
 package io.chronik.server.membership;
 

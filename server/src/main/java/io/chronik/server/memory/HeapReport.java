@@ -24,7 +24,7 @@ public final class HeapReport implements ImageListener {
     private final Lane lane;
     private boolean reporting;
 
-    /// `lane` is for this alone.
+    /// `lane` must not be shared.
     public HeapReport(MemoryLimits own, MetadataService metadata, Lane lane) {
         this.own = own;
         this.metadata = metadata;

@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /// The memory limits of this node, which follow the nodes' heaps and the settings in the metadata. It has the pools of
-/// the state that is not metadata, and counts and logs the rejections of every kind. Any thread.
+/// the state that is not metadata, and counts and logs the rejections of every kind. Thread-safe.
 public final class NodeMemory implements ImageListener {
-    /// The read-only setting in which a node describes the limits that are nearly reached, one in a line.
+    /// The read-only setting in which a node lists the limits that are nearly reached, one per line.
     public static final String WARNINGS = "chronik.memory.warnings";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
@@ -41,7 +41,7 @@ public final class NodeMemory implements ImageListener {
     /// What the kinds of metadata take in `image`; computed when first asked for.
     private volatile Map<MemoryKind, Long> metadataBytes = new ConcurrentHashMap<>();
 
-    /// `rejections` counts those of this node; the controller makes all that are about metadata.
+    /// `rejections` counts those on this node. All rejections of metadata happen on the controller.
     public record Use(MemoryKind kind, long usedBytes, long limitBytes, long rejections) {}
 
     /// `properties` are what the node was started with.
@@ -60,7 +60,7 @@ public final class NodeMemory implements ImageListener {
         return limits;
     }
 
-    /// Of a kind that is not metadata.
+    /// The pool of a kind that is not metadata.
     public MemoryPool pool(MemoryKind kind) {
         return requireNonNull(pools.get(kind));
     }
@@ -101,7 +101,7 @@ public final class NodeMemory implements ImageListener {
         requireNonNull(logs.get(kind)).line().addKeyValue("reason", message).log("rejected at a memory limit");
     }
 
-    /// Of every kind. May visit all metadata, so not for an event loop.
+    /// The usage of every kind. It may visit all metadata, so do not call it on an event loop.
     public List<Use> uses() {
         Map<MemoryKind, Long> known = metadataBytes; // Read first: `image` is then at least as new.
         ClusterImage now = image;

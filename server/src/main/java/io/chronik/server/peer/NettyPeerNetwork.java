@@ -13,9 +13,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The [PeerNetwork] of a node that runs.
+/// The production [PeerNetwork].
 public final class NettyPeerNetwork implements PeerNetwork {
-    /// As many requests as clients have.
+    /// These purposes carry as many requests as clients send.
     private static final Set<Purpose> OF_DATA = EnumSet.of(Purpose.REPLICA, Purpose.TRANSACTIONS, Purpose.MARKERS);
 
     /// Their timeouts only detect a silent peer. Those of the others are deadlines that a caller or a peer relies on.
@@ -41,9 +41,10 @@ public final class NettyPeerNetwork implements PeerNetwork {
     /// Started with the first request to the controller. Guarded by this.
     private @Nullable EventLoops controllerLoop;
 
-    /// Raft's and the heartbeats' connections are on `loops`, the replicas' on `dataLoops`: records must not delay
-    /// heartbeats. Both stay the caller's to close, after this. `resolver` looks up host names and may block.
-    /// `clusterId` is empty until the cluster is known. `clock` measures how long a peer is silent.
+    /// Raft and heartbeat connections run on `loops`, and data connections on `dataLoops`, so that records cannot
+    /// delay heartbeats. The caller keeps ownership of both, and closes them after this. `resolver` looks up host
+    /// names and may block. `clusterId` is empty until the cluster is known. `clock` measures how long a peer is
+    /// silent.
     public NettyPeerNetwork(
             int self,
             EventLoops loops,
@@ -98,7 +99,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
         return controllerLoop;
     }
 
-    /// All connections are replaced by new ones, without a request that fails.
+    /// Replaces all connections with new ones, without failing a request.
     public void renew() {
         links.values().forEach(PeerLink::renew);
     }

@@ -3,12 +3,12 @@ package io.chronik.server.peer;
 import io.chronik.server.config.HostPort;
 import java.util.Optional;
 
-/// Where the internal listeners of other nodes are. Any thread.
+/// Looks up the internal listeners of other nodes. Thread-safe.
 @FunctionalInterface
 public interface PeerAddresses {
     Optional<HostPort> internalAddress(int nodeId);
 
-    /// What this says first, otherwise what `second` says.
+    /// Falls back to `second` for nodes that this does not know.
     default PeerAddresses or(PeerAddresses second) {
         return nodeId -> internalAddress(nodeId).or(() -> second.internalAddress(nodeId));
     }

@@ -5,25 +5,25 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 
-/// A connection to another node that opens by itself when it is used. Any thread.
+/// A connection to another node, which opens on first use. Thread-safe.
 public interface PeerConnection {
-    /// Sends a request in the highest version that both sides know; answered in request order, on the event loop.
-    /// Fails with a Kafka exception: `DisconnectException`, `UnsupportedVersionException`, or `TimeoutException`;
-    /// after that the connection is replaced, because a late answer would be taken for the next one. What has
-    /// failed may still have been done by the peer.
+    /// Sends a request in the highest version that both sides support. Responses complete in request order, on the
+    /// event loop. Fails with `DisconnectException`, `UnsupportedVersionException` or `TimeoutException`. After a
+    /// timeout the connection is replaced, because a late response would be mistaken for the next one. The peer may
+    /// still have executed a failed request.
     CompletionStage<PeerResponse> send(AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs);
 
-    /// Told once for each connection that ends or could not be made, before its requests fail; on its event loop.
-    /// Must not block.
+    /// `told` is called on the event loop once for each connection that closes or fails to open, before its
+    /// requests fail. It must not block.
     void onClosed(Consumer<Reason> told);
 
     /// Why a connection ended.
     enum Reason {
-        /// Nobody listens there: the process is gone.
+        /// The connection was refused, so the process has exited.
         REFUSED,
         CLOSED_BY_PEER,
         TIMED_OUT,
-        /// The address is unknown, or no packet gets there.
+        /// The address is unknown or cannot be reached.
         UNREACHABLE,
         CLOSED_HERE
     }

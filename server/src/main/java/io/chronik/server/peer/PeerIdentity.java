@@ -3,12 +3,12 @@ package io.chronik.server.peer;
 import java.util.Optional;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 
-/// Who asks, and whom he means to ask: a peer that is another one refuses (KIP-1242). Ports are used again, by other
-/// nodes and by other clusters.
+/// The sender's identity, and the node that it expects to reach. Any other node rejects the connection (KIP-1242),
+/// which matters because ports are reused by other nodes and clusters.
 ///
-/// @param clientId names this node in the peer's log
+/// @param clientId identifies this node in the peer's log
 /// @param clusterId empty while the cluster is not known
-/// @param nodeId the node meant, or -1: whoever is there
+/// @param nodeId the expected node, or -1 for any
 record PeerIdentity(String clientId, Optional<String> clusterId, int nodeId) {
     static final int ANY_NODE = -1;
 

@@ -30,26 +30,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The requests to one peer for one purpose, over one connection after another. Everything on the dialer's lane.
+/// The requests to one peer for one purpose, over a series of connections. Everything runs on the dialer's lane.
 ///
 ///     no session --a request waits, back-off over--> Greeting --ApiVersions answered--> Ready
 ///     any session --closed, refused, silent--> no session
 ///
-/// What was sent fails when its session ends. What waits stays for the next session, unless this one was never ready:
-/// then nobody is there, and whoever waits should know. A session that answered something is followed at once, one that
-/// did not after a back-off.
+/// Requests in flight fail when their session ends. Queued requests stay for the next session, unless this one
+/// never became ready, in which case the peer is down and they fail too. The next session opens immediately if this
+/// one delivered a response, and otherwise after a backoff.
 final class PeerLink implements PeerConnection {
     static final int MAX_IN_FLIGHT = 8;
     static final int MAX_WAITING = 1_000;
     static final long MIN_BACKOFF_MS = 20;
     static final long MAX_BACKOFF_MS = 500;
-    /// From the first packet until the peer has said which versions it takes.
+    /// From the first packet until the peer's ApiVersions response.
     static final long OPEN_TIMEOUT_MS = 1_500;
 
     static final int MAX_FRAME_BYTES = 100 * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
-    /// Answers with fields that are not copied out of the frame when it is parsed.
+    /// Responses with fields that are not copied out of the frame when it is parsed.
     private static final Set<ApiKeys> POINTING_INTO_FRAME = Set.of(ApiKeys.FETCH, ApiKeys.FETCH_SNAPSHOT);
 
     /// Which timers end the wait for a new connection and for a response; both run on the dialer's lane.
@@ -65,7 +65,7 @@ final class PeerLink implements PeerConnection {
     private final List<Consumer<Reason>> listeners = new CopyOnWriteArrayList<>();
     private final ArrayDeque<PeerRequest> waiting = new ArrayDeque<>();
     private @Nullable Session session;
-    /// Has been replaced, and asks for nothing.
+    /// A session that has been replaced, and sends no more requests.
     private @Nullable Session retired;
     /// Has timed out; see [Timeouts#keepsConnection].
     private @Nullable OutboundConnection abandoned;
@@ -87,7 +87,7 @@ final class PeerLink implements PeerConnection {
             AbstractRequest.Builder<? extends AbstractRequest> request, int timeoutMs) {
         PeerRequest added = new PeerRequest(request);
         dialer.execute(() -> add(added, timeoutMs));
-        return added.answer;
+        return added.response;
     }
 
     @Override
@@ -95,8 +95,9 @@ final class PeerLink implements PeerConnection {
         listeners.add(told);
     }
 
-    /// Goes on over a new connection as soon as everything sent is answered: what it speaks may have changed. The old
-    /// one stays until the new one has brought an answer, because its end would look like that of this process.
+    /// Switches to a new connection, for instance after a change of the TLS mode, once no request is in flight. The
+    /// old connection stays open until the new one has delivered a response, because the peer would take its close
+    /// for the exit of this process.
     void renew() {
         dialer.execute(() -> {
             if (session == null) return;
@@ -105,7 +106,7 @@ final class PeerLink implements PeerConnection {
         });
     }
 
-    /// For good. What is under way fails.
+    /// Closes the link permanently, and fails all its requests.
     void close() {
         dialer.execute(() -> {
             closed = true;
@@ -161,9 +162,9 @@ final class PeerLink implements PeerConnection {
             return;
         }
         session = null;
-        backoffMs = ended.answered ? 0 : Math.clamp(2 * backoffMs, MIN_BACKOFF_MS, MAX_BACKOFF_MS);
+        backoffMs = ended.responded ? 0 : Math.clamp(2 * backoffMs, MIN_BACKOFF_MS, MAX_BACKOFF_MS);
         retryAtMs = dialer.nowMs() + backoffMs;
-        // First, so that who learns that a request has failed knows why.
+        // Notify the listeners first, so that they know the reason when the requests fail.
         for (Consumer<Reason> told : listeners) told.accept(reason);
         for (PeerRequest lost : ended.inFlight) lost.fail(new DisconnectException("connection closed: " + reason));
         if (ended.versions == null) failWaiting("no connection: " + reason);
@@ -185,13 +186,13 @@ final class PeerLink implements PeerConnection {
     private final class Session implements OutboundConnection.Events {
         private final ArrayDeque<PeerRequest> inFlight = new ArrayDeque<>(MAX_IN_FLIGHT);
         private @Nullable OutboundConnection wire;
-        /// Null until the peer has told them.
+        /// Null until the peer's ApiVersions response.
         private @Nullable PeerVersions versions;
         private @Nullable RequestHeader greeting;
         private boolean opened;
-        private boolean answered;
+        private boolean responded;
         private boolean ended;
-        /// Takes no more requests; another one will.
+        /// Sends no more requests; the next session will.
         private boolean renewing;
 
         void open() {
@@ -239,7 +240,7 @@ final class PeerLink implements PeerConnection {
             }
             try {
                 request.header = write(request.builder.build((short) version.getAsInt()));
-            } catch (RuntimeException e) { // It can't be said in that version.
+            } catch (RuntimeException e) { // The request cannot be expressed in that version.
                 request.fail(e);
                 return;
             }
@@ -264,7 +265,7 @@ final class PeerLink implements PeerConnection {
                 end(Reason.CLOSED_HERE);
                 return;
             }
-            answered = true;
+            responded = true;
             boolean holds = POINTING_INTO_FRAME.contains(body.apiKey());
             if (!holds) release.run();
             request.succeed(body, holds ? release : () -> {});
@@ -328,7 +329,8 @@ final class PeerLink implements PeerConnection {
             return failure instanceof ConnectException && SystemError.CONNECTION_REFUSED.isCauseOf(failure);
         }
 
-        /// One that was never ready goes on until it is: to end it would fail those who wait.
+        /// A session that is not ready yet continues until it is, because ending it would fail the queued
+        /// requests.
         void retireIfIdle() {
             if (!renewing || ended || versions == null || !inFlight.isEmpty() || retired != null) return;
             retired = this;
@@ -341,7 +343,7 @@ final class PeerLink implements PeerConnection {
             if (ended) return;
             ended = true;
             if (reason == Reason.TIMED_OUT && timeouts.keepsConnection() && versions != null) {
-                // The peer has greeted on this one, so it has read what the one before carried.
+                // The peer has responded on this connection, so it has read what the previous one carried.
                 closeAbandoned();
                 abandoned = wire;
             } else if (wire != null) {

@@ -2,34 +2,34 @@ package io.chronik.server.peer;
 
 import io.chronik.server.config.HostPort;
 
-/// The connections to the internal listeners of other nodes. Any thread. Production: `NettyPeerNetwork`; a simulator
-/// gives its own.
+/// The connections to the internal listeners of other nodes. Thread-safe. [NettyPeerNetwork] is the production
+/// implementation, and the simulator has its own.
 ///
-/// Answers come in request order, so a long poll delays what is asked after it: each [Purpose] has a connection of its
-/// own.
+/// Responses arrive in request order, so a long poll delays every later request. That is why each [Purpose] has its
+/// own connection.
 public interface PeerNetwork extends AutoCloseable {
     /// What a connection is for.
     enum Purpose {
         RAFT,
         CONTROLLER,
-        /// Registration and heartbeats: nothing may stand before them.
+        /// Registration and heartbeats, which must never queue behind anything.
         HEARTBEAT,
         REPLICA,
-        /// Questions to coordinators of transactions.
+        /// Requests to transaction coordinators.
         TRANSACTIONS,
-        /// The ends of transactions: a partition whose replicas are slow holds up the answers behind it.
+        /// Transaction markers, where one partition with slow replicas delays all later responses.
         MARKERS,
         PROBE
     }
 
-    /// The connection to node `nodeId`; the same object for the same arguments. It opens when first used, and again
-    /// after it has closed, at most once per back-off; it follows the node to a new address when it opens.
+    /// The connection to node `nodeId`; the same arguments return the same object. It opens on first use, and
+    /// reopens after a backoff if it has closed. The node's address is looked up each time it opens.
     PeerConnection to(int nodeId, Purpose purpose);
 
     /// The same for a node whose id is not known yet.
     PeerConnection to(HostPort address, Purpose purpose);
 
-    /// Ends all connections; what is under way fails.
+    /// Closes all connections, and fails their requests.
     @Override
     void close();
 }

@@ -8,10 +8,10 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.jspecify.annotations.Nullable;
 
-/// A request until it is answered; on its connection's lane, but for `answer`.
+/// A request that waits for its response. Used on its connection's lane, except for the future.
 final class PeerRequest {
     final AbstractRequest.Builder<? extends AbstractRequest> builder;
-    final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
+    final CompletableFuture<PeerResponse> response = new CompletableFuture<>();
     /// Set when it is sent.
     @Nullable
     RequestHeader header;
@@ -28,12 +28,12 @@ final class PeerRequest {
 
     void succeed(AbstractResponse body, Runnable release) {
         stopTimer();
-        if (!answer.complete(new PeerResponse(body, release))) release.run();
+        if (!response.complete(new PeerResponse(body, release))) release.run();
     }
 
     void fail(Exception failure) {
         stopTimer();
-        answer.completeExceptionally(failure);
+        response.completeExceptionally(failure);
     }
 
     private void stopTimer() {

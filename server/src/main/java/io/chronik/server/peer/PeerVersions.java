@@ -8,14 +8,14 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 
-/// The versions that a peer takes, as it said when the connection opened.
+/// The API versions that a peer advertised when the connection opened.
 final class PeerVersions {
     private record Range(short min, short max) {}
 
     private final Map<ApiKeys, Range> ranges = new EnumMap<>(ApiKeys.class);
 
-    PeerVersions(ApiVersionsResponse answer) {
-        for (ApiVersion api : answer.data().apiKeys()) {
+    PeerVersions(ApiVersionsResponse response) {
+        for (ApiVersion api : response.data().apiKeys()) {
             if (ApiKeys.hasId(api.apiKey()))
                 ranges.put(ApiKeys.forId(api.apiKey()), new Range(api.minVersion(), api.maxVersion()));
         }

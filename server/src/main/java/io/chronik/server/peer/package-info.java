@@ -1,5 +1,7 @@
-/// Connections to other nodes: requests out, answers in. One for each peer and purpose, because answers come in request
-/// order. Start reading at [PeerNetwork][io.chronik.server.peer.PeerNetwork], then `PeerLink`.
+/// The client side of connections to other nodes. There is one connection per peer and purpose, because responses
+/// arrive in request order and a long poll would delay everything after it.
+///
+/// Start reading at [PeerNetwork], then [PeerLink]. Relies on `net.transport`.
 @NullMarked
 package io.chronik.server.peer;
 

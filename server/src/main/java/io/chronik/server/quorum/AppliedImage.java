@@ -11,31 +11,31 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
-/// The image of what is committed, and those who want to know when it changes. Changed by the Raft thread alone;
-/// [current][#current] may be read by any thread.
+/// The image of the committed metadata, and its listeners. Only the Raft thread changes it; any thread may read
+/// [current][#current].
 ///
-/// Listeners are told by the *publisher*, which runs one task at a time and never on the thread that hands it over:
-/// Raft must not wait for what a listener does. They are told a little later than `current` shows it, each change
-/// once and in order; [published][#published] is the way to wait for that.
+/// Listeners are notified on the *publisher*, a serial executor that never runs a task on the submitting thread,
+/// because Raft must not wait for a listener. They see each change once and in order, slightly after `current`
+/// shows it. Use [published][#published] to wait for them.
 public final class AppliedImage {
     private final Executor publisher;
-    private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
-    /// Of the publisher.
+    private final Queue<Runnable> notifications = new ConcurrentLinkedQueue<>();
+    /// Used on the publisher.
     private final List<ImageListener> listeners = new ArrayList<>();
-    /// Of the publisher: who waits for a state.
+    /// The futures that wait for a state. Used on the publisher.
     private final List<Awaited> awaited = new ArrayList<>();
-    /// Of the publisher: what the listeners know.
-    private ClusterImage told = ClusterImage.EMPTY;
+    /// The image that the listeners have seen. Used on the publisher.
+    private ClusterImage published = ClusterImage.EMPTY;
 
     private volatile ClusterImage current = ClusterImage.EMPTY;
 
     private record Awaited(Predicate<ClusterImage> state, CompletableFuture<Void> reached) {
-        boolean isReached(ClusterImage told) {
-            return state.test(told) && reached.complete(null);
+        boolean isReached(ClusterImage published) {
+            return state.test(published) && reached.complete(null);
         }
     }
 
-    /// `publisher` runs tasks one at a time, on no thread that calls it.
+    /// `publisher` must run tasks one at a time, and never on the submitting thread.
     public AppliedImage(Executor publisher) {
         this.publisher = publisher;
     }
@@ -44,57 +44,59 @@ public final class AppliedImage {
         return current;
     }
 
-    /// `listener` is told the state that it begins with, from an empty one, and every later change.
+    /// `listener` first gets the whole image as a delta from the empty one, then every later change.
     public void addListener(ImageListener listener) {
         publish(() -> {
             listeners.add(listener);
-            listener.onImage(ImageDelta.whole(ClusterImage.EMPTY, told));
+            listener.onImage(ImageDelta.whole(ClusterImage.EMPTY, published));
         });
     }
 
-    /// Completes, on the publisher, when the listeners have been told everything that `current` shows now.
+    /// Completes, on the publisher, when the listeners have seen everything that `current` shows now.
     public CompletableFuture<Void> published() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         publish(() -> done.complete(null));
         return done;
     }
 
-    /// Completes, on the publisher, when the listeners have been told a state such as this: perhaps that is so already.
+    /// Completes, on the publisher, when the listeners have seen an image that satisfies `state`, which may be the
+    /// case already.
     public CompletableFuture<Void> published(Predicate<ClusterImage> state) {
         Awaited one = new Awaited(state, new CompletableFuture<>());
         publish(() -> {
-            if (!one.isReached(told)) awaited.add(one);
+            if (!one.isReached(published)) awaited.add(one);
         });
         return one.reached;
     }
 
-    /// The entries up to `lastIndex` are committed; `commands` are those among them that are ours.
+    /// Applies the committed entries up to `lastIndex`. `commands` excludes Raft's control records.
     public void apply(long lastIndex, List<Command> commands) {
         ImageDelta.Builder changes = new ImageDelta.Builder(current);
         commands.forEach(changes::apply);
         change(changes.at(lastIndex));
     }
 
-    /// The state up to `lastIndex` comes as a whole, in place of what was here.
+    /// Replaces the image with a snapshot of the state at `lastIndex`.
     public void load(long lastIndex, Iterable<Command> snapshot) {
         ClusterImage loaded = ClusterImage.EMPTY;
         for (Command command : snapshot) loaded = loaded.apply(command);
         change(ImageDelta.whole(current, loaded.at(lastIndex)));
     }
 
-    /// In one step with the news of it, so that who has seen `current` can't overtake the news.
+    /// Updates `current` and queues the notification atomically, so that a caller who has seen the new image cannot
+    /// queue a task ahead of the notification.
     private synchronized void change(ImageDelta delta) {
         current = delta.after();
         publish(() -> {
-            told = delta.after();
+            published = delta.after();
             for (ImageListener listener : listeners) listener.onImage(delta);
-            awaited.removeIf(one -> one.isReached(told));
+            awaited.removeIf(one -> one.isReached(published));
         });
     }
 
-    /// The queue, not the publisher, makes the order: two threads may hand over at the same time.
+    /// The queue defines the order, not the publisher, because two threads may submit at the same time.
     private synchronized void publish(Runnable event) {
-        news.add(event);
-        publisher.execute(() -> news.remove().run());
+        notifications.add(event);
+        publisher.execute(() -> notifications.remove().run());
     }
 }

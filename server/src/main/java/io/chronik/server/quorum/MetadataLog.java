@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/// The metadata log as the rest of the node sees it. Any thread.
+/// The metadata log as the rest of the node sees it. Thread-safe.
 public interface MetadataLog {
-    /// Who leads the metadata quorum in `epoch`.
+    /// The leader of the metadata quorum in `epoch`.
     record Leader(int nodeId, int epoch) {
         public static final int NONE = -1;
 
@@ -19,25 +19,25 @@ public interface MetadataLog {
         }
     }
 
-    /// As told to the controller before: a node that leads has applied everything committed before.
+    /// The last known leader. If it is this node, everything committed in earlier epochs has been applied.
     Leader leader();
 
-    /// Makes `commands` part of the log if this node leads in `epoch`. Completes with the index of the last one when
-    /// all are committed and applied here, or with NOT_CONTROLLER: then they may or may not be committed.
+    /// Appends `commands` if this node is the leader in `epoch`. Completes with the index of the last one when all
+    /// are committed and applied here. If it fails with NOT_CONTROLLER, they may or may not be committed.
     CompletableFuture<Long> propose(int epoch, List<Command> commands);
 
-    /// Index of the last entry that this node's image has; -1 before the first.
+    /// The index of the last entry in this node's image, or -1 before the first.
     long appliedIndex();
 
     /// Completes when this node's image has `index`.
     CompletableFuture<Void> applied(long index);
 
-    /// A Raft request of a peer, at `version` of its API; the answer is of the same.
+    /// Handles a peer's Raft request. The response has the same `version`.
     CompletionStage<ApiMessage> handle(String listener, short version, ApiMessage request);
 
-    /// A hint that `leader`'s process is gone: its port refuses.
+    /// A hint that the process of `leader` has exited, because its port refuses connections.
     void onLeaderGone(Leader leader);
 
-    /// Where the internal listener of a voter is; empty for who is no voter.
+    /// The address of a voter's internal listener. Empty if the node is not a voter.
     Optional<HostPort> voterAddress(int nodeId);
 }

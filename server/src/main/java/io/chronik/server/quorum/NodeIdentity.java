@@ -2,6 +2,6 @@ package io.chronik.server.quorum;
 
 import org.apache.kafka.common.Uuid;
 
-/// Who the node is, for as long as its data directory exists: the cluster it belongs to, its number there, and the
-/// directory itself (KIP-858: another disk under the same number is recognised by another directory id).
+/// The identity of a node for the life of its data directory: its cluster id, its node id and its directory id. A
+/// different disk under the same node id is recognized by its directory id (KIP-858).
 public record NodeIdentity(String clusterId, int nodeId, Uuid directoryId) {}

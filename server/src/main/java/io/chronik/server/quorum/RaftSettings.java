@@ -3,12 +3,13 @@ package io.chronik.server.quorum;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// How the metadata quorum behaves on this node.
+/// The settings of the metadata quorum on this node.
 ///
-/// `listener`, `address`: where other nodes reach it, as it is written into the voter set: never a wildcard or port 0.
-/// `bootstrap`: where members of the cluster are looked for while the log names none; without this node's own.
-/// `autoJoin`: whether the node makes itself a voter. It does so once in its directory's life: who was removed stays
-/// so.
+/// @param address where other nodes reach `listener`, as it is written into the voter set: never a wildcard or port
+///     0
+/// @param bootstrap where to look for the cluster while the log names no voters, without this node's own address
+/// @param autoJoin whether the node adds itself as a voter. A directory does so only once, so a removed voter stays
+///     out
 public record RaftSettings(
         String listener,
         InetSocketAddress address,
@@ -21,14 +22,15 @@ public record RaftSettings(
         bootstrap = List.copyOf(bootstrap);
     }
 
-    /// All in milliseconds; `election` is the shortest, the library adds as much again by dice.
+    /// All in milliseconds.
     ///
-    /// `appendLinger`: how long a proposal may wait for others to share its fsync.
-    /// `fetch`: a follower that hears nothing from the leader for so long begins an election; a leader that
-    /// hears nothing from a majority for one and a half of it resigns. More than `fetchWait` and what a disk
-    /// may take.
-    /// `fetchWait`: how long the leader keeps a follower's fetch when there is nothing new.
-    /// `electionBackoff`: the second in line for the succession waits half of it, with three voters.
+    /// @param appendLinger how long a proposal may wait for others to share its fsync
+    /// @param election the shortest election timeout; the library adds a random jitter of up to the same length
+    /// @param electionBackoff with three voters, the second in the election order waits half of this
+    /// @param fetch a follower that gets no response for this long starts an election, and a leader that gets no
+    ///     fetches from a majority for 1.5 times as long resigns. It must exceed `fetchWait` plus the disk's
+    ///     latency
+    /// @param fetchWait how long the leader holds a fetch when there is nothing new
     public record Times(
             int appendLinger, int election, int electionBackoff, int fetch, int fetchWait, int request, int retry) {
         public static final Times DEFAULT = new Times(0, 300, 100, 1_000, 200, 1_000, 20);
@@ -41,10 +43,12 @@ public record RaftSettings(
         }
     }
 
-    /// `snapshotEntries`: entries applied between two snapshots of the whole image.
-    /// `segmentBytes`: size of a log segment, which takes whole batches; those have up to 8 MiB.
-    /// `retentionBytes`: log and older snapshots that are kept behind the newest one for peers that lag.
-    /// `fetchBytes`, `fetchSnapshotBytes`: what a follower asks for at a time.
+    /// @param snapshotEntries the number of entries between two snapshots
+    /// @param segmentBytes the size of a log segment, which holds whole batches of up to 8 MiB
+    /// @param retentionBytes how much log and how many older snapshots are kept before the newest one, for lagging
+    ///     peers
+    /// @param fetchBytes how much log a follower requests at a time
+    /// @param fetchSnapshotBytes how much of a snapshot a follower requests at a time
     public record Sizes(
             long snapshotEntries, int segmentBytes, long retentionBytes, int fetchBytes, int fetchSnapshotBytes) {
         public static final Sizes DEFAULT = new Sizes(20_000, 16 << 20, 32L << 20);
@@ -58,7 +62,7 @@ public record RaftSettings(
         }
     }
 
-    /// A node that is alone, or knows no other yet.
+    /// For a node that is alone, or knows no other node yet.
     public static RaftSettings defaults(String listener, InetSocketAddress address) {
         return new RaftSettings(listener, address, List.of(), false, Times.DEFAULT, Sizes.DEFAULT);
     }

@@ -1,8 +1,14 @@
-/// The metadata quorum on this node: the data directory's identity, the Raft host, and the image that committed entries
-/// make. Nothing here knows what is decided, or by whom.
+/// The metadata quorum as the rest of the node sees it: a [MetadataLog] to propose commands to, and the
+/// [AppliedImage] that committed commands build. Nothing here decides what to propose; that is the controller's
+/// job.
 ///
-/// Start reading at [RaftHost][io.chronik.server.quorum.host.RaftHost]; others see it as a
-/// [MetadataLog][io.chronik.server.quorum.MetadataLog] and an [AppliedImage][io.chronik.server.quorum.AppliedImage].
+/// Start reading at [MetadataLog]. The implementation is in the subpackages:
+///
+/// - `host` runs Kafka's Raft client.
+/// - `transport` carries its requests to other nodes.
+/// - `raft` stores its log and snapshots.
+/// - `directory` holds the node's identity, and initializes and checks the data directory.
+/// - `address` finds nodes whose addresses have changed.
 @NullMarked
 package io.chronik.server.quorum;
 

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/// The sockets that another process has at some local ports: the connections there, and the listeners. Needs the right
-/// to trace that process.
+/// The connections and listening sockets that another process has on some local ports. Needs the permission to
+/// ptrace that process.
 final class ClientSockets {
-    /// More than may wait at one listener.
+    /// More than a listener's backlog can hold.
     private static final int REFUSED_AT_ONCE = 10_000;
 
     private final SocketCalls calls;
@@ -33,9 +33,9 @@ final class ClientSockets {
         this.ports = ports;
     }
 
-    /// Takes a descriptor of a listener, and gives it back.
+    /// Tests the permission by duplicating the descriptor of a listener and closing it.
     ///
-    /// @throws IOException when we may not, or when there is none
+    /// @throws IOException if that is not permitted, or there is no listener
     void tryOut() throws IOException {
         for (Found found : find()) {
             if (found.state == State.LISTENING && copied(found)) {
@@ -52,7 +52,7 @@ final class ClientSockets {
         return copy.isPresent();
     }
 
-    /// Ends the connections and keeps the listeners for [#refuse]. Returns how many connections that were.
+    /// Shuts down the connections, and keeps the listeners for [#refuse]. Returns the number of connections.
     int end() throws IOException {
         release();
         int ended = 0;
@@ -72,8 +72,8 @@ final class ClientSockets {
         return ended + refuse();
     }
 
-    /// Ends the connections that wait to be accepted: the kernel has taken them in the name of a process that will not
-    /// answer. Returns how many.
+    /// Closes the connections in the accept backlog, which the kernel has completed for a process that will not
+    /// respond. Returns how many there were.
     int refuse() {
         int refused = 0;
         for (int listener : listeners) {
@@ -82,12 +82,12 @@ final class ClientSockets {
         return refused;
     }
 
-    /// Where [#refuse] finds something when there is something to read.
+    /// The descriptors to poll: when one is readable, [#refuse] has work to do.
     List<Integer> listeners() {
         return List.copyOf(listeners);
     }
 
-    /// The process has its listeners for itself again.
+    /// Closes our descriptors of the listeners.
     void release() {
         listeners.forEach(calls::close);
         listeners.clear();
@@ -106,7 +106,7 @@ final class ClientSockets {
         return found;
     }
 
-    /// Empty when the descriptor is another socket by now.
+    /// Empty if the descriptor now refers to another socket.
     private OptionalInt copy(Found found) throws IOException {
         OptionalInt copy = calls.copy(process, found.descriptor);
         if (copy.isEmpty() || inode("self", Integer.toString(copy.getAsInt())) == found.inode) return copy;
@@ -114,7 +114,7 @@ final class ClientSockets {
         return OptionalInt.empty();
     }
 
-    /// Of the socket that a descriptor is, or -1.
+    /// The inode of the socket behind a descriptor, or -1.
     private static long inode(String process, String descriptor) {
         String target;
         try {

@@ -10,15 +10,16 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The right to trace this process. Linux gives it to processes of the same user, but where Yama
-/// (`kernel.yama.ptrace_scope` 1, the default of some distributions) wants the traced one to name who may.
+/// Grants the sentinel the permission to ptrace this process. Linux allows that for processes of the same user,
+/// except under Yama with `kernel.yama.ptrace_scope` 1, the default of some distributions, where the target must
+/// name its tracer.
 final class PtracePermission {
     private static final Path SCOPE = Path.of("/proc/sys/kernel/yama/ptrace_scope");
     private static final int PR_SET_PTRACER = 0x59616d61;
 
     private PtracePermission() {}
 
-    /// Lets one other process trace this one. Nothing to do where nobody asks for it.
+    /// Lets the process `pid` trace this one. Does nothing where Yama does not require it.
     static void give(long pid) throws IOException {
         if (!Files.exists(SCOPE) || Files.readString(SCOPE).strip().equals("0")) return;
         setTracer(pid);

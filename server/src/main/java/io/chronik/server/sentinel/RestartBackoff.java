@@ -2,8 +2,8 @@ package io.chronik.server.sentinel;
 
 import java.util.OptionalLong;
 
-/// After which pause a sentinel that has ended is started again: a few times, each later than the one before. One that
-/// has lived for an hour is as good as the first.
+/// The backoff before a sentinel that has exited is restarted. There are a few attempts with growing pauses, and
+/// the count resets after a sentinel has run for an hour.
 final class RestartBackoff {
     private static final long FIRST_PAUSE_MS = 1_000;
     private static final int RESTARTS = 5;
@@ -11,7 +11,7 @@ final class RestartBackoff {
 
     private int ended;
 
-    /// Empty: not any more. `livedMs` is how long the last one lived.
+    /// Empty if there are no attempts left. `livedMs` is how long the last sentinel ran.
     OptionalLong pauseMs(long livedMs) {
         if (livedMs >= LONG_LIFE_MS) ended = 0;
         return ended >= RESTARTS ? OptionalLong.empty() : OptionalLong.of(FIRST_PAUSE_MS << ended++);

@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/// The process beside a node. It asks the node again and again whether it runs; when no answer has come for the limit,
-/// it ends the connections of the node's clients, and new ones as they come, until the node answers.
+/// The main class of the watchdog process. It pings the node continuously. When the node has not responded within
+/// the limit, it closes the node's client connections, and new ones as they arrive, until the node responds again.
 ///
-/// Between the two, on the standard streams (the node's side is [SentinelProcess]):
+/// The protocol on the standard streams, with [SentinelProcess] on the node's side:
 ///
 ///     sentinel                      node
 ///     ?                     -->           a question; the next one after the answer and a pause
@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 ///     forbidden REASON      -->           it may not, and ends
 ///     silent MS ENDED       -->           the node answers again, after so long; so many connections were ended
 ///
-/// The end of its input is the end of the node, and so its own.
+/// When its input ends, the node has exited, and the sentinel exits too.
 final class Sentinel {
     static final String QUESTION = "?";
 
@@ -33,7 +33,7 @@ final class Sentinel {
     static final String FORBIDDEN = "forbidden ";
     static final String SILENT = "silent ";
 
-    /// Between two looks for connections that came to be in spite of all.
+    /// The interval of scans for connections that were established despite the refusals.
     private static final long LOOK_AGAIN_MS = 1_000;
 
     private static final int INPUT = 0;
@@ -70,7 +70,7 @@ final class Sentinel {
         new Sentinel(calls, new ClientSockets(calls, pid, ports), limitMs).watch();
     }
 
-    /// Returns when the node has ended, or when there is nothing that it may do.
+    /// Returns when the node has exited, or if the sentinel lacks the permission to act.
     private void watch() throws IOException {
         while (true) {
             if (!asked && nowMs() >= nextQuestionMs) ask();
@@ -99,7 +99,8 @@ final class Sentinel {
         return awaited;
     }
 
-    /// Never longer than a pause while the node is not silent: what is longer counts as time in which this stood still.
+    /// While the node is responsive, a wait never exceeds one ping interval, because a longer one counts as a stall
+    /// of the sentinel itself.
     private long waitMs() {
         long nowMs = nowMs();
         if (acting) return Math.max(0, Math.min(pauseMs, nextLookMs - nowMs));
@@ -120,7 +121,7 @@ final class Sentinel {
         silence.onAnswer(nowMs);
     }
 
-    /// The node has answered, so it has given the right to this process by now.
+    /// The node has responded, so by now it has granted this process the ptrace permission.
     private boolean mayWatch() throws IOException {
         try {
             clients.tryOut();
@@ -145,7 +146,7 @@ final class Sentinel {
         if (!waiting) return;
         int refused = clients.refuse();
         ended += refused;
-        // Readable, and nothing there: until the next look nobody asks again.
+        // Readable, but nothing to accept: stop polling until the next scan.
         if (refused == 0) clients.release();
     }
 

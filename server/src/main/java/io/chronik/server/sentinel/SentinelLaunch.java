@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// How a sentinel of this process is started: the same Java, as small as it gets.
+/// Starts the sentinel's JVM: the same Java installation, with the smallest possible footprint.
 final class SentinelLaunch {
     private static final List<String> JVM = List.of(
             "-Xmx16m",
@@ -22,10 +22,10 @@ final class SentinelLaunch {
             "-XX:CompileThresholdScaling=4",
             "--enable-native-access=ALL-UNNAMED");
 
-    /// Where the launcher has an archive of a sentinel's classes (ADR 0013).
+    /// The system property with the path of the launcher's class archive for the sentinel (ADR 0013).
     private static final String ARCHIVE = "chronik.sentinel.archive";
 
-    /// What JVMs take more flags from: meant for the node, such as an agent that binds a port.
+    /// These variables add JVM flags that are meant for the node, such as an agent that binds a port.
     private static final List<String> JVM_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     private SentinelLaunch() {}
@@ -40,7 +40,7 @@ final class SentinelLaunch {
         return Path.of(System.getProperty("java.home"), "bin", "java");
     }
 
-    /// For process `pid`, whose clients come to `ports`.
+    /// Starts a sentinel for the process `pid`, whose client listeners are on `ports`.
     static Process start(long pid, long limitMs, Collection<Integer> ports) throws IOException {
         String portList = ports.stream().map(String::valueOf).collect(Collectors.joining(","));
         List<String> command = new java.util.ArrayList<>(List.of(java().toString()));
@@ -53,13 +53,13 @@ final class SentinelLaunch {
         command.addAll(List.of(Long.toString(pid), Long.toString(limitMs), portList));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         JVM_VARIABLES.forEach(builder.environment()::remove);
-        // One heap of the C library instead of one per thread.
+        // One malloc arena instead of one per thread.
         builder.environment().put("MALLOC_ARENA_MAX", "1");
         return builder.start();
     }
 
-    /// Only what has the classes of this package. Not by their code source: for classes from an archive that is where
-    /// the jar was when the archive was made.
+    /// The class path entry with this package. The classes' code source would be wrong: for archived classes, it is
+    /// where the jar was when the archive was created.
     private static String classPath() {
         String file = Sentinel.class.getName().replace('.', '/') + ".class";
         String found = String.valueOf(Sentinel.class.getResource("/" + file));

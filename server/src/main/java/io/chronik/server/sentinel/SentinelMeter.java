@@ -1,10 +1,10 @@
 package io.chronik.server.sentinel;
 
-/// Counts what the sentinel tells. Any thread.
+/// Receives the sentinel's metrics. Called on any thread.
 public interface SentinelMeter {
-    /// A sentinel watches this process, or none does.
+    /// Whether a sentinel is monitoring this process.
     void onWatched(boolean watched);
 
-    /// This process stood still for so long; so many connections of clients were ended meanwhile.
+    /// This process stalled for `silentMs`, and the sentinel closed that many client connections.
     void onStoodStill(long silentMs, long connections);
 }

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's side of its [Sentinel]: starts it, answers its questions, logs what it tells, and starts it again when it
-/// ends. A thread of its own does all that and waits for nobody else: whatever becomes of the sentinel, the node goes
-/// on.
+/// The node's side of its [Sentinel]. It starts the process, responds to its pings, logs its reports, and restarts
+/// it when it exits. A dedicated thread does all this and waits for nothing else, so the node continues whatever
+/// happens to the sentinel.
 ///
-/// An answer says that threads of this process run. Nothing else is asked of them: a node that runs and is cut off or
-/// slow ends its clients' connections itself (ADR 0031).
+/// A response proves only that this process's threads run. A node that runs but is partitioned or slow closes its
+/// client connections itself (ADR 0031).
 public final class SentinelProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SentinelProcess.class);
     private static final long END_MS = 1_000;
@@ -31,7 +31,7 @@ public final class SentinelProcess implements AutoCloseable {
     private final RestartBackoff restarts = new RestartBackoff();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CountDownLatch listening = new CountDownLatch(1);
-    /// Counted down when a sentinel watches, and when none is going to.
+    /// Counted down when a sentinel is monitoring, or when it is clear that none will.
     private final CountDownLatch settled = new CountDownLatch(1);
     private boolean isClosed;
     private @Nullable Thread thread;
@@ -46,18 +46,19 @@ public final class SentinelProcess implements AutoCloseable {
         this.meter = meter;
     }
 
-    /// Returns at once. Idempotent. The sentinel's JVM comes up; it watches from [#onListening] on.
+    /// Starts the sentinel's JVM and returns immediately. Monitoring begins with [#onListening]. Idempotent.
     public synchronized void start() {
         if (isClosed || thread != null || ports.isEmpty() || !SentinelLaunch.isPossible()) return;
         thread = Thread.ofPlatform().name("chronik-sentinel").daemon().start(this::run);
     }
 
-    /// The ports are bound: there is something to watch. Idempotent.
+    /// The client ports are bound, so monitoring can begin. Idempotent.
     public void onListening() {
         listening.countDown();
     }
 
-    /// Waits until a sentinel watches, or none is going to, at most `boundMs`; not at all when none was started.
+    /// Waits at most `boundMs` until a sentinel is monitoring or none will. Returns immediately if none was
+    /// started.
     public void awaitWatched(long boundMs) throws InterruptedException {
         synchronized (this) {
             if (thread == null) return;
@@ -90,7 +91,8 @@ public final class SentinelProcess implements AutoCloseable {
                             .log("the sentinel (watchdog process) exited too often; continuing without one");
                     return;
                 }
-                // A signal to all processes ends the sentinel before the node has heard of its own end.
+                // A signal to the whole process group stops the sentinel before the node has begun to shut
+                // down.
                 if (closed.await(pauseMs.getAsLong(), TimeUnit.MILLISECONDS)) return;
                 LOG.atWarn().addKeyValue("said", end.said).log("the sentinel (watchdog process) exited; restarting it");
             }
@@ -101,10 +103,10 @@ public final class SentinelProcess implements AutoCloseable {
         }
     }
 
-    /// `said` is the last line that is not of the protocol: an error of the JVM, mostly.
+    /// `said` is the last output line that is not part of the protocol, usually an error of the JVM.
     private record End(boolean forbidden, String said) {}
 
-    /// One life of a sentinel.
+    /// Runs one sentinel process until it exits.
     private End attend() throws InterruptedException {
         Process started = null;
         String said = "";
@@ -117,7 +119,7 @@ public final class SentinelProcess implements AutoCloseable {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(Sentinel.QUESTION)) {
                     listening.await();
-                    // At most one is on its way: this does not wait for the sentinel to read.
+                    // At most one response is outstanding, so this write never blocks.
                     answers.write('0' + factor.getAsInt());
                     answers.flush();
                 } else if (line.equals(Sentinel.WATCHING)) {
@@ -174,7 +176,7 @@ public final class SentinelProcess implements AutoCloseable {
         return isClosed;
     }
 
-    /// Ends the sentinel, and waits a moment until the thread has seen it.
+    /// Stops the sentinel, and waits briefly for the thread to notice.
     @Override
     public void close() {
         Thread running;

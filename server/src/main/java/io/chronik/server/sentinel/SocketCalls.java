@@ -15,9 +15,10 @@ import java.lang.invoke.MethodHandle;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// The calls of Linux that the sentinel needs and Java has no method for. One thread.
+/// The Linux system calls that the sentinel needs and Java lacks. Used by one thread.
 final class SocketCalls {
-    /// The same on all architectures. Called by number because C libraries have had names for them since 2022 only.
+    /// The same on all architectures. They are called by number, because C libraries have had wrappers only since
+    /// 2022.
     private static final long PIDFD_OPEN = 434;
 
     private static final long PIDFD_GETFD = 438;
@@ -41,14 +42,14 @@ final class SocketCalls {
                     Linker.Option.captureCallState("errno"),
                     Linker.Option.firstVariadicArg(1));
 
-    /// A descriptor of the process, which goes on meaning that process.
+    /// Opens a pidfd, which keeps referring to the same process even if its pid is reused.
     int openProcess(long pid) throws IOException {
         int opened = call("syscall", PIDFD_OPEN, pid, 0, 0);
         if (opened < 0) throw new IOException("pidfd_open failed: errno " + errno());
         return opened;
     }
 
-    /// A descriptor of our own for what `descriptor` is in another process; empty when it is nothing there any more.
+    /// Duplicates `descriptor` of another process. Empty if it has been closed there.
     OptionalInt copy(int process, int descriptor) throws IOException {
         int copy = call("syscall", PIDFD_GETFD, process, descriptor, 0);
         if (copy >= 0) return OptionalInt.of(copy);
@@ -56,8 +57,8 @@ final class SocketCalls {
         throw new IOException("pidfd_getfd failed: errno " + errno());
     }
 
-    /// Waits up to `waitMs` until something can be read from or accepted at one of `descriptors`, and says at which; at
-    /// none when the time is over, or earlier.
+    /// Waits up to `waitMs` until one of `descriptors` is readable or has a connection to accept, and returns
+    /// which. The result may be all false, even before the timeout.
     boolean[] awaitReadable(List<Integer> descriptors, long waitMs) {
         boolean[] readable = new boolean[descriptors.size()];
         try (Arena arena = Arena.ofConfined()) {
@@ -67,15 +68,16 @@ final class SocketCalls {
                 set.set(JAVA_SHORT, (long) i * POLLFD_SIZE + 4, POLLIN);
             }
             int found = call("poll", set.address(), readable.length, waitMs, 0);
-            // An end of file and an error count: to read is to hear of them. So does a signal, as nothing.
+            // End of file and errors count as readable, because a read reports them. After a signal, nothing is
+            // readable.
             for (int i = 0; i < readable.length && found > 0; i++)
                 readable[i] = set.get(JAVA_SHORT, (long) i * POLLFD_SIZE + 6) != 0;
         }
         return readable;
     }
 
-    /// Takes and closes one connection that waits at a listening socket; false when none does. `listener` must be one
-    /// that does not block.
+    /// Accepts and closes one pending connection, or returns false if there is none. `listener` must be
+    /// non-blocking.
     boolean refuse(int listener) {
         int connection = call("accept4", listener, 0, 0, SOCK_CLOEXEC);
         if (connection < 0) return false;
@@ -83,7 +85,7 @@ final class SocketCalls {
         return true;
     }
 
-    /// Both directions, for every process that has the socket. False when it is not connected any more.
+    /// Shuts down both directions, for every process that has the socket. False if it is no longer connected.
     boolean shutdown(int socket) {
         return call("shutdown", socket, SHUT_RDWR, 0, 0) == 0;
     }
@@ -92,7 +94,7 @@ final class SocketCalls {
         var _ = call("close", descriptor, 0, 0, 0);
     }
 
-    /// Away from the terminal: its signals are for the node.
+    /// Detaches from the terminal, whose signals are meant for the node.
     void leaveTerminal() {
         var _ = call("setsid", 0, 0, 0, 0);
     }

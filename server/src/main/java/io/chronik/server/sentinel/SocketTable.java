@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The TCP sockets of some local ports, by inode, as the tables of Linux have them (`/proc/net/tcp`, `/proc/net/tcp6`):
+/// The TCP sockets on some local ports, by inode, parsed from `/proc/net/tcp` and `/proc/net/tcp6`:
 ///
 ///     sl  local_address rem_address   st tx_queue:rx_queue tr:tm->when retrnsmt uid timeout inode …
 ///     0: 0100007F:2384 00000000:0000 0A 00000000:00000000 00:00000000 00000000  0       0 12345 …
 ///
-/// Addresses and ports are hexadecimal. A connection that nobody has accepted yet has the inode 0.
+/// Addresses and ports are hexadecimal. A connection that has not been accepted yet has the inode 0.
 final class SocketTable {
     enum State {
         ESTABLISHED,
@@ -32,7 +32,7 @@ final class SocketTable {
         this.ports = ports;
     }
 
-    /// Adds what a table has of the ports. A line that is not like the others is passed over: the head is one.
+    /// Adds a table's sockets on the ports. Lines in another format, such as the header, are skipped.
     void add(BufferedReader table) throws IOException {
         for (String line = table.readLine(); line != null; line = table.readLine()) {
             String[] fields = line.strip().split("\\s+", -1);
@@ -43,7 +43,7 @@ final class SocketTable {
         }
     }
 
-    /// The tables of the network that process `pid` is in. Without IPv6 there is no table of it.
+    /// Reads the tables of the network namespace of process `pid`. The IPv6 table may be missing.
     static SocketTable of(long pid, Set<Integer> ports) throws IOException {
         SocketTable table = new SocketTable(ports);
         for (String name : new String[] {"tcp", "tcp6"}) {

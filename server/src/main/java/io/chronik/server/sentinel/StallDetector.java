@@ -1,8 +1,9 @@
 package io.chronik.server.sentinel;
 
-/// How long the node has not answered, and whether that is too long. Times in milliseconds of a monotonic clock.
+/// Measures how long the node has not responded, and decides whether it is stalled. Times are milliseconds of a
+/// monotonic clock.
 ///
-/// Only time in which the sentinel itself ran counts: when the whole machine stood still, the node is not silent.
+/// Only time in which the sentinel itself ran counts, so a pause of the whole machine is not a stall of the node.
 final class StallDetector {
     private final long limitMs;
     private final long longestStepMs;
@@ -10,7 +11,7 @@ final class StallDetector {
     private long silentMs;
     private int factor = 1;
 
-    /// The node counts as silent from `limitMs` on. Of the time between two calls of [#pass], at most `longestStepMs`
+    /// The node counts as stalled after `limitMs`. At most `longestStepMs` of the time between two calls of [#pass]
     /// counts.
     StallDetector(long limitMs, long longestStepMs, long nowMs) {
         this.limitMs = limitMs;
@@ -18,7 +19,7 @@ final class StallDetector {
         this.seenMs = nowMs;
     }
 
-    /// The sentinel runs, and has not had an answer.
+    /// Advances the time without a response.
     void pass(long nowMs) {
         silentMs += Math.clamp(nowMs - seenMs, 0, longestStepMs);
         seenMs = nowMs;
@@ -42,7 +43,7 @@ final class StallDetector {
         return silentMs;
     }
 
-    /// Until it is too long, when nothing is heard; 0 when it is.
+    /// The time left until the node counts as stalled, or 0 if it does.
     long leftMs() {
         return Math.max(0, factor * limitMs - silentMs);
     }

@@ -1,8 +1,9 @@
-/// A small process beside the node that ends the node's client connections while the node stands still (ADR 0035): a
-/// stopped process can't do that itself, and its kernel keeps them open.
+/// The sentinel, a watchdog process that closes a node's client connections while the node is stalled (ADR 0035). A
+/// stopped process cannot do that itself, and the kernel keeps its connections open, so clients would wait instead
+/// of failing over. Linux only.
 ///
-/// The node has [SentinelProcess]; the process beside it is [Sentinel], which uses nothing but the JDK and the classes
-/// of this package that do so too.
+/// Start reading at [Sentinel], the watchdog's main class, which must use nothing outside the JDK and this package.
+/// [SentinelProcess] is the node's side.
 @NullMarked
 package io.chronik.server.sentinel;
 

@@ -1,7 +1,7 @@
 package io.chronik.server.text;
 
-/// What can not be seen at the ends of a text, and comes with text that is copied from web pages and documents: spaces
-/// of all kinds, and marks without a width.
+/// Strips the invisible characters that come with text copied from web pages and documents: all kinds of spaces,
+/// and zero-width marks.
 final class InvisibleCharacters {
     private InvisibleCharacters() {}
 

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
-/// A file of `name=value` lines in the format of [Properties], each entry with the place where it stands. `problems`
-/// are the lines that can not be meant so, each as a sentence that names file, line and cause.
+/// A file of `name=value` lines in the format of [Properties], with the line number of each entry. `problems` has a
+/// sentence for each line that is evidently a mistake, naming the file, the line and the cause.
 public record PropertiesFile(List<Entry> entries, List<String> problems) {
     private static final Pattern LINE_END = Pattern.compile("\r\n|[\r\n]");
     private static final Pattern NAME = Pattern.compile("[\\w.-]+");
-    /// What older programs of DOS and Windows write behind the last line.
+    /// The end-of-file character that old DOS and Windows programs append.
     private static final Pattern END_OF_TEXT = Pattern.compile("\u001a[\u001a\\s]*\\z");
 
     /// `place` is the file and the line, for messages.
@@ -44,7 +44,7 @@ public record PropertiesFile(List<Entry> entries, List<String> problems) {
         return new PropertiesFile(entries, problems);
     }
 
-    /// An odd number of backslashes at the end.
+    /// Whether the line continues: it ends with an odd number of backslashes.
     private static boolean goesOn(String line) {
         int end = line.length();
         while (end > 0 && line.charAt(end - 1) == '\\') end--;
@@ -76,7 +76,7 @@ public record PropertiesFile(List<Entry> entries, List<String> problems) {
         }
     }
 
-    /// Line ends and tabs can be meant: certificates have them.
+    /// Line breaks and tabs are legitimate, for instance in certificates.
     private static boolean isControl(int character) {
         return Character.isISOControl(character) && !Character.isWhitespace(character);
     }

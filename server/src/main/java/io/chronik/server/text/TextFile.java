@@ -18,7 +18,7 @@ public final class TextFile {
 
     private TextFile() {}
 
-    /// The whole text; bytes that are none are a failure.
+    /// Reads the whole text. Bytes that cannot be decoded are an error.
     public static String read(Path file) throws IOException {
         String text = readAnyway(file);
         int damaged = text.indexOf(NO_TEXT);
@@ -31,7 +31,7 @@ public final class TextFile {
         throw new IOException(file + ", line " + line + " is not in UTF-8; save the file as UTF-8");
     }
 
-    /// Bytes that are no text become [#NO_TEXT]: who cares for that place says so.
+    /// Bytes that cannot be decoded become [#NO_TEXT], so that the caller can decide whether they matter.
     static String readAnyway(Path file) throws IOException {
         InputStream opened = open(file);
         try (opened) {
@@ -43,7 +43,7 @@ public final class TextFile {
         }
     }
 
-    /// To read it bit by bit. Reading may still fail with a message that does not name the file.
+    /// Opens the file as a stream. Later read errors do not name the file.
     public static InputStream open(Path file) throws IOException {
         try {
             if (Files.isDirectory(file)) throw new IOException(file + ": it is a directory, not a file");
@@ -59,7 +59,7 @@ public final class TextFile {
         }
     }
 
-    /// Text in Latin letters has a zero in each of its first characters when it is UTF-16, and never otherwise.
+    /// Detects UTF-16 without a byte-order mark: Latin text then has a zero byte in each of its first characters.
     private static Charset markless(byte[] bytes) {
         if (bytes.length < 2 || (bytes[0] == 0) == (bytes[1] == 0)) return StandardCharsets.UTF_8;
         return bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;

@@ -7,7 +7,7 @@ import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Text whose first bytes say how it is written. Bytes without such a mark pass as they are.
+/// Decodes a stream according to its byte-order mark. A stream without one passes unchanged.
 public final class TextInput {
     private static final int[] UTF_8_MARK = {0xef, 0xbb, 0xbf};
     private static final int[] UTF_16_LITTLE_MARK = {0xff, 0xfe};
@@ -15,8 +15,8 @@ public final class TextInput {
 
     private TextInput() {}
 
-    /// `in` without its byte-order mark, and UTF-16 as UTF-8. Waits for the first byte, and for no more than it needs:
-    /// who types line by line is heard at once.
+    /// `in` without its byte-order mark, with UTF-16 converted to UTF-8. It blocks for the first byte and reads no
+    /// more than it needs, so that interactive input is not delayed.
     public static InputStream utf8(InputStream in) throws IOException {
         byte[] start = new byte[3];
         int length = 0;

@@ -9,7 +9,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
-/// UTF-16 as UTF-8. What comes before a malformed place is still read, and then the place fails.
+/// Converts UTF-16 to UTF-8. The text before a malformed sequence is still delivered, and then reading fails.
 final class Utf16Input extends InputStream {
     private static final int BLOCK_BYTES = 16 * 1024;
 

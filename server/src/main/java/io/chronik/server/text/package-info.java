@@ -1,5 +1,7 @@
-/// Files that people write, read as they and their programs save them: with a byte-order mark, in UTF-16, with a
-/// comment in another encoding. What can not be read is said with file and line. Start reading at [PropertiesFile].
+/// Reads text files the way editors save them: with a byte-order mark, in UTF-16, or with a comment in another
+/// encoding. Errors name the file and the line.
+///
+/// Start reading at [PropertiesFile].
 @NullMarked
 package io.chronik.server.text;
 

@@ -28,7 +28,8 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.ApiError;
 
-/// Settings set, removed, and lists appended to or shortened; of each resource all that is wanted, or nothing.
+/// Sets and deletes configs, and appends to or subtracts from list configs. The changes to each resource are
+/// applied all or nothing.
 public final class AlterConfigs {
     /// AlterConfigs.
     public static final ConfigMessages<AlterConfigsRequestData, AlterConfigsResponseData> REPLACING =
@@ -83,8 +84,8 @@ public final class AlterConfigs {
             removed.removeAll(set.keySet());
             alteration.alter(resource, set, List.copyOf(removed));
             return ApiError.NONE;
-        } catch (ApiException refused) {
-            return ApiError.fromThrowable(refused);
+        } catch (ApiException rejected) {
+            return ApiError.fromThrowable(rejected);
         }
     }
 
@@ -102,7 +103,7 @@ public final class AlterConfigs {
 
     private String appended(ConfigResource resource, String name, String value) {
         List<String> elements = elements(resource, name, OpType.APPEND);
-        // Nothing to append is an element too, which no list takes.
+        // An empty value is appended as an empty element, which every list rejects.
         for (String element : value.isEmpty() ? List.of(value) : parts(value)) {
             if (!elements.contains(element)) elements.add(element);
         }
@@ -115,7 +116,7 @@ public final class AlterConfigs {
         return String.join(",", elements);
     }
 
-    /// Of the list that the resource has, or of its default.
+    /// The elements of the resource's current list, or of its default.
     private List<String> elements(ConfigResource resource, String name, OpType operation) {
         ConfigKey key = alteration
                 .key(resource, name)

@@ -24,9 +24,9 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// Changes of the settings of several resources. All of a resource's changes happen, or none.
+/// Collects the config changes of one request. The changes to each resource are applied all or nothing.
 public final class ConfigAlteration {
-    /// Of one node only.
+    /// A per-node config.
     public static final String DRAIN = "chronik.node.drain";
 
     private final ControllerSettings settings;
@@ -46,17 +46,17 @@ public final class ConfigAlteration {
         return commands;
     }
 
-    /// What `resource` has now.
+    /// The current dynamic configs of `resource`.
     Map<String, String> current(ConfigResource resource) {
         return image.configOf(resource);
     }
 
-    /// The default of a setting, for what is appended to it. Empty when it has none.
+    /// The definition of a config. Empty if the name is unknown.
     Optional<ConfigKey> key(ConfigResource resource, String name) {
         return catalog.find(resource.type(), name);
     }
 
-    /// The kinds of resource that have settings, by the number they have on the wire.
+    /// Parses a resource from its wire type, which must be one that has configs.
     static ConfigResource resource(byte type, String name) {
         ConfigResource.Type known = ConfigResource.Type.forId(type);
         return switch (known) {
@@ -69,9 +69,9 @@ public final class ConfigAlteration {
         };
     }
 
-    /// Sets and removes, once all of it has been checked.
+    /// Validates all changes, then applies them.
     ///
-    /// @throws org.apache.kafka.common.errors.ApiException with the code for the client; then nothing has changed
+    /// @throws org.apache.kafka.common.errors.ApiException with the error for the client; nothing has changed then
     void alter(ConfigResource resource, SortedMap<String, String> set, List<String> removed) {
         checkName(resource);
         checkChangeable(resource, set, removed);
@@ -100,7 +100,7 @@ public final class ConfigAlteration {
         admission.admitConfigs(resource, current(resource), after);
     }
 
-    /// The setting of one node is the way to ask for it; the node's state is what it has become.
+    /// The config is how an operator requests a drain; the command records it in the node's state.
     private void drain(ConfigResource node, boolean draining) {
         add(new Command.DrainNode(nodeId(node.name()), draining));
     }
@@ -110,7 +110,7 @@ public final class ConfigAlteration {
         image = image.apply(command);
     }
 
-    /// Who allows unclean elections wants one now, for the partitions that wait for it.
+    /// Enabling unclean elections triggers them immediately for the partitions without a leader.
     private void electLeaderless(ConfigResource resource) {
         List<TopicImage> concerned = resource.type() == ConfigResource.Type.TOPIC
                 ? image.topic(resource.name()).stream().toList()

@@ -10,15 +10,16 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.ApiError;
 
-/// The two requests that alter settings, AlterConfigs (KIP-133) and IncrementalAlterConfigs (KIP-339), seen as one.
+/// A common view of AlterConfigs (KIP-133) and IncrementalAlterConfigs (KIP-339).
 public interface ConfigMessages<Q extends ApiMessage, A extends ApiMessage> {
-    /// What is wanted of one resource. `replaceAll`: what `changes` do not name goes back to its default.
+    /// The requested changes to one resource. With `replaceAll`, configs that are not in `changes` revert to their
+    /// defaults.
     record ResourceChanges(byte type, String name, List<ConfigChange> changes, boolean replaceAll) {
         public ResourceChanges {
             changes = List.copyOf(changes);
         }
 
-        /// Of type UNKNOWN when there is none such.
+        /// Its type is UNKNOWN if the wire type is invalid.
         public ConfigResource resource() {
             return new ConfigResource(ConfigResource.Type.forId(type), name);
         }
@@ -28,15 +29,15 @@ public interface ConfigMessages<Q extends ApiMessage, A extends ApiMessage> {
 
     boolean validateOnly(Q request);
 
-    /// `request` with its resources at `places` only.
+    /// A copy of `request` with only the resources at the positions in `places`.
     Q only(Q request, BitSet places);
 
-    /// An answer to which [#add] adds.
+    /// An empty response for [#add] to fill.
     A newResponse();
 
     void add(A answer, ResourceChanges wanted, ApiError error);
 
-    /// Those that a request names more than once, of which each is refused.
+    /// The resources that a request names more than once. Each occurrence is rejected.
     static Set<ConfigResource> repeated(List<ResourceChanges> wanted) {
         Set<ConfigResource> seen = new HashSet<>();
         return wanted.stream()

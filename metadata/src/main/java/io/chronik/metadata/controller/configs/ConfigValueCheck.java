@@ -5,11 +5,11 @@ import io.chronik.metadata.config.ListValue;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// What the controller checks of a setting, whatever its meaning.
+/// The checks that the controller applies to every config value.
 public final class ConfigValueCheck {
     private ConfigValueCheck() {}
 
-    /// Why this can't be set (INVALID_CONFIG), as Kafka would say it.
+    /// Why the value is invalid (INVALID_CONFIG), in Kafka's words.
     public static Optional<String> problem(ConfigCatalog catalog, ConfigResource.Type type, String name, String value) {
         if (value.length() > Short.MAX_VALUE) {
             return Optional.of("The configuration value cannot be added because it exceeds the maximum value size of "
@@ -18,7 +18,8 @@ public final class ConfigValueCheck {
         return catalog.problem(type, name, value).or(() -> throttledReplicasProblem(name, value));
     }
 
-    /// Nodes read this list as numbers of partitions and nodes, and each would stop at one that is none.
+    /// Nodes parse this list as partition numbers and node ids, and an entry that overflows would stop each of
+    /// them.
     private static Optional<String> throttledReplicasProblem(String name, String value) {
         if (!name.endsWith(".replication.throttled.replicas")) return Optional.empty();
         for (String element : ListValue.elements(value)) {

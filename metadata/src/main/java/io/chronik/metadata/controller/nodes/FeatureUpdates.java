@@ -17,16 +17,16 @@ import org.apache.kafka.common.message.UpdateFeaturesResponseData.UpdatableFeatu
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// UpdateFeatures: levels of features that the cluster as a whole may use. All of a request's updates happen, or none.
+/// UpdateFeatures: changes the cluster's finalized feature levels. A request's updates are applied all or nothing.
 public final class FeatureUpdates {
-    /// Levels that this release can be set to, and the one that is in force when nobody set any.
-    public record Range(short min, short max, short inForce) {}
+    /// The levels that this release supports, and the default level.
+    public record Range(short min, short max, short defaultLevel) {}
 
-    /// At level 2 producers leave AddPartitionsToTxn out, and their epoch rises with each transaction (KIP-890).
+    /// At level 2, producers skip AddPartitionsToTxn, and their epoch increases with each transaction (KIP-890).
     public static final String TRANSACTIONS = "transaction.version";
 
-    /// metadata.version and kraft.version are the levels of Kafka 4.4, for tools that show them. What is written in the
-    /// metadata goes by our own, see [MetadataVersions].
+    /// metadata.version and kraft.version report the levels of Kafka 4.4, for tools that display them. Chronik's
+    /// metadata format has its own feature; see [MetadataVersions].
     public static final Map<String, Range> SUPPORTED = Map.of(
             MetadataVersions.FEATURE,
             range(MetadataVersions.OF_THIS_RELEASE),
@@ -41,26 +41,26 @@ public final class FeatureUpdates {
 
     private FeatureUpdates() {}
 
-    private static Range range(MetadataVersions levels) {
-        return new Range(levels.supported().oldest(), levels.supported().newest(), MetadataVersions.FIRST);
+    private static Range range(MetadataVersions versions) {
+        return new Range(versions.supported().oldest(), versions.supported().newest(), MetadataVersions.FIRST);
     }
 
-    /// The level in force.
+    /// The finalized level of `feature`.
     public static short level(ClusterImage image, String feature) {
         Range range = SUPPORTED.get(feature);
         Short set = image.features().get(feature);
         if (set != null) return set;
-        return range == null ? 0 : range.inForce();
+        return range == null ? 0 : range.defaultLevel();
     }
 
-    /// `levels`: those that this node can write.
+    /// `versions` are the metadata versions that this node can write.
     public static Decision<UpdateFeaturesResponseData> decide(
-            UpdateFeaturesRequestData request, ClusterImage image, MetadataVersions levels) {
+            UpdateFeaturesRequestData request, ClusterImage image, MetadataVersions versions) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
         List<Command> commands = new ArrayList<>();
         ApiError first = ApiError.NONE;
         for (FeatureUpdateKey update : request.featureUpdates()) {
-            ApiError error = check(update, image, levels);
+            ApiError error = check(update, image, versions);
             if (error.isFailure() && first.isSuccess()) first = error;
             response.results()
                     .add(new UpdatableFeatureResult()
@@ -79,9 +79,9 @@ public final class FeatureUpdates {
         return new Decision<>(request.validateOnly() ? List.of() : commands, response);
     }
 
-    private static ApiError check(FeatureUpdateKey update, ClusterImage image, MetadataVersions levels) {
+    private static ApiError check(FeatureUpdateKey update, ClusterImage image, MetadataVersions versions) {
         boolean ofMetadata = update.feature().equals(MetadataVersions.FEATURE);
-        Range range = ofMetadata ? range(levels) : SUPPORTED.get(update.feature());
+        Range range = ofMetadata ? range(versions) : SUPPORTED.get(update.feature());
         short level = update.maxVersionLevel();
         if (range == null) {
             return invalid("Feature " + update.feature() + " is not supported.");
@@ -106,8 +106,8 @@ public final class FeatureUpdates {
         return ofMetadata ? checkNodes(level, present, image) : ApiError.NONE;
     }
 
-    /// Every node knows the level, also those that are not there at the moment. It never goes down: what was written at
-    /// it stays in the log.
+    /// Every registered node must support the metadata version, even a fenced one. It can never be lowered, because
+    /// the commands written at it stay in the log.
     private static ApiError checkNodes(short level, short present, ClusterImage image) {
         if (level < present) {
             return invalid(

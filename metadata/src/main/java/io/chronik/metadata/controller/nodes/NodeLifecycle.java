@@ -28,13 +28,15 @@ import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/// Nodes come, go and come back.
+/// The decisions in a node's lifecycle: registration, fencing, unfencing and controlled shutdown, with the leader
+/// elections and ISR changes that each one causes.
 public final class NodeLifecycle {
     private final ClusterImage image;
     private final ControllerSettings settings;
     private final ConfigCatalog catalog;
 
-    /// `epoch`: of the registration. `lostData`: the disk is another one than before, or an older state of it.
+    /// `epoch` is that of the registration. `lostData` means that the node has a different disk, or one that was
+    /// rolled back.
     public record Registered(long epoch, boolean lostData) {}
 
     public NodeLifecycle(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
@@ -43,10 +45,10 @@ public final class NodeLifecycle {
         this.catalog = catalog;
     }
 
-    /// The node in its present registration, `epoch`.
+    /// Returns the node, after checking that `epoch` is its current registration.
     ///
-    /// @throws BrokerIdNotRegisteredException when there is no such node
-    /// @throws StaleBrokerEpochException when it has registered anew
+    /// @throws BrokerIdNotRegisteredException if there is no such node
+    /// @throws StaleBrokerEpochException if it has registered again since
     public static NodeImage checked(ClusterImage image, int nodeId, long epoch) {
         NodeImage node = image.node(nodeId)
                 .orElseThrow(() -> new BrokerIdNotRegisteredException("Node " + nodeId + " is not registered."));
@@ -57,22 +59,20 @@ public final class NodeLifecycle {
         return node;
     }
 
-    /// A process of a node starts. Until it has the metadata it is fenced: it leads nothing, so all that it leads
-    /// afterwards it leads in a new epoch; and it is in an ISR only where no other member is `heard`: who is
-    /// known to live, and not only not known to be dead. The node's epoch is larger than any before, because it is
-    /// at most the index that its command gets in the log.
+    /// Registers a new process of a node. The node is fenced until it has caught up with the metadata, so whatever
+    /// it leads afterwards has a new leader epoch. Its node epoch is larger than any earlier one, and at most the
+    /// index of its command in the log. A repeated request of the same process gets the same result.
     ///
-    /// When all nodes start again after all were killed, all of them stay in the ISRs, and the first that is
-    /// unfenced leads. If each left the ISRs to those that are still to come, the last would be the only one that
-    /// counts, and it may never come.
+    /// The node leaves an ISR only if another member is `heard`, that is, known to be alive and not merely
+    /// unfenced. So when all nodes restart after all were killed, they all stay in the ISRs, and the first to be
+    /// unfenced leads. Otherwise each would leave the ISR to those yet to return, and only the last could lead,
+    /// which may never return.
     ///
-    /// Asked again by the same process, it gives the same answer.
-    ///
-    /// @throws UnsupportedVersionException when the process' release may not know what is written in this cluster
-    /// @throws DuplicateBrokerRegistrationException when another disk registers in the place of a node that lives;
-    ///     the same disk can't, because its lock went with the process before
+    /// @throws UnsupportedVersionException if the process does not support the cluster's metadata version
+    /// @throws DuplicateBrokerRegistrationException if an unfenced node has this id and another data directory.
+    ///     With the same directory, its lock proves that the previous process has exited
     public Decision<Registered> register(NodeRegistration process, IntPredicate heard) {
-        checkLevel(process);
+        checkMetadataVersion(process);
         Optional<NodeImage> before = image.node(process.nodeId());
         if (before.isPresent()) {
             NodeImage present = before.get();
@@ -88,11 +88,12 @@ public final class NodeLifecycle {
         return registerFenced(process, heard);
     }
 
-    private void checkLevel(NodeRegistration process) {
-        short inForce = MetadataVersions.finalized(image);
-        if (process.metadataVersions().contains(inForce)) return;
-        throw new UnsupportedVersionException("The cluster is at version " + inForce + " of " + MetadataVersions.FEATURE
-                + "; the release of node " + process.nodeId() + " supports only " + process.metadataVersions() + ".");
+    private void checkMetadataVersion(NodeRegistration process) {
+        short finalized = MetadataVersions.finalized(image);
+        if (process.metadataVersions().contains(finalized)) return;
+        throw new UnsupportedVersionException(
+                "The cluster is at version " + finalized + " of " + MetadataVersions.FEATURE + "; the release of node "
+                        + process.nodeId() + " supports only " + process.metadataVersions() + ".");
     }
 
     private Decision<Registered> registerFenced(NodeRegistration process, IntPredicate heard) {
@@ -112,13 +113,14 @@ public final class NodeLifecycle {
                 process.metadataVersions());
         ElectionRule rule =
                 lostData ? PartitionElections::onNewDisk : (elections, nodeId) -> elections.onRegistered(nodeId, heard);
-        List<Command> commands = new ArrayList<>(founding(process));
+        List<Command> commands = new ArrayList<>(initialMetadataVersion(process));
         commands.addAll(withElections(new Command.AddNode(node), rule, process.nodeId()));
         return new Decision<>(commands, new Registered(epoch, lostData));
     }
 
-    /// A new cluster begins at the newest level that its first node knows: nothing older was ever here to go back to.
-    private List<Command> founding(NodeRegistration process) {
+    /// A new cluster starts at the newest metadata version that its first node supports, since there is no older
+    /// release to roll back to.
+    private List<Command> initialMetadataVersion(NodeRegistration process) {
         short newest = (short) Math.min(
                 process.metadataVersions().newest(),
                 settings.metadataVersions().supported().newest());
@@ -128,16 +130,16 @@ public final class NodeLifecycle {
                 : List.of();
     }
 
-    /// A directory that has less metadata than it once reported was put back to an older state: what it
-    /// acknowledged since is gone.
+    /// A directory with less metadata than it once reported has been rolled back, and has lost what it acknowledged
+    /// since.
     private static boolean isSameDisk(NodeImage before, NodeRegistration process) {
         boolean older =
                 process.previousIndex() != NodeRegistration.UNKNOWN && process.previousIndex() < before.reportedIndex();
         return before.directoryId().equals(process.directoryId()) && !older;
     }
 
-    /// The registration `epoch` of a node is taken to be dead. Nothing when that is not its present one. One that never
-    /// was unfenced leaves the ISRs in which it was kept.
+    /// Fences the registration `epoch` of a node, if that is its current one. A node that is already fenced leaves
+    /// the ISRs in which its registration had kept it.
     public Decision<Boolean> fence(int nodeId, long epoch) {
         Optional<NodeImage> present = present(nodeId, epoch);
         if (present.isEmpty()) return Decision.none(false);
@@ -145,7 +147,7 @@ public final class NodeLifecycle {
         return changed(new Command.FenceNode(nodeId, epoch), PartitionElections::onFenced, nodeId);
     }
 
-    /// The present registration of a node has lost some of its replicas, or they are damaged.
+    /// A node reports that some of its replicas are lost or damaged.
     public Decision<AssignReplicasToDirsResponseData> loseReplicas(AssignReplicasToDirsRequestData request) {
         if (present(request.brokerId(), request.brokerEpoch()).isEmpty()) {
             return Decision.none(new AssignReplicasToDirsResponseData().setErrorCode(Errors.STALE_BROKER_EPOCH.code()));
@@ -157,7 +159,7 @@ public final class NodeLifecycle {
         return new PartitionElections(of, UncleanElection.allowed(catalog, of, settings));
     }
 
-    /// The registration `epoch` of a fenced node lives (again).
+    /// Unfences the registration `epoch` of a fenced node.
     public Decision<Boolean> unfence(int nodeId, long epoch) {
         return present(nodeId, epoch)
                 .filter(NodeImage::fenced)
@@ -165,7 +167,7 @@ public final class NodeLifecycle {
                 .orElse(Decision.none(false));
     }
 
-    /// The node wants to stop: others lead what they can.
+    /// Begins a controlled shutdown: other replicas take over leadership where they can.
     public Decision<Boolean> beginShutdown(int nodeId, long epoch) {
         return present(nodeId, epoch)
                 .filter(node -> node.state() == NodeImage.State.ACTIVE)
@@ -173,7 +175,7 @@ public final class NodeLifecycle {
                 .orElse(Decision.none(false));
     }
 
-    /// Elections that a fenced or stopping node calls for and that are not made yet, whoever should have made them.
+    /// The elections that fenced or stopping nodes require, but that no controller has made yet.
     public List<Command> overdue() {
         List<Command> commands = new ArrayList<>();
         ClusterImage newest = image;
@@ -203,7 +205,7 @@ public final class NodeLifecycle {
                         image.node(replica).filter(NodeImage::mayLead).isPresent());
     }
 
-    /// What nodes told of their disks, as far as it is news.
+    /// Records the metadata indexes that nodes have reported, where they have advanced.
     public List<Command> recordIndexes(Collection<NodeIndex> reported) {
         List<NodeIndex> news = reported.stream()
                 .filter(one -> present(one.nodeId(), one.epoch())

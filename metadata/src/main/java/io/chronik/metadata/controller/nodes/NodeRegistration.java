@@ -6,10 +6,11 @@ import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// What a starting process tells of itself: which node it is, on which disk, and where it is reached.
+/// What a starting process reports to the controller: its node id, its disk and its addresses.
 ///
-/// `incarnationId` is new for each process. `previousIndex` is the index up to which the disk had the metadata
-/// before the process heard from anybody, or [#UNKNOWN]. `levels`: which commands its release knows.
+/// @param incarnationId a new id for each process
+/// @param previousIndex the last metadata index on its disk before it contacted any other node, or [#UNKNOWN]
+/// @param metadataVersions the metadata versions that its release supports
 public record NodeRegistration(
         int nodeId,
         Uuid directoryId,
@@ -20,7 +21,7 @@ public record NodeRegistration(
         MetadataVersions.Supported metadataVersions) {
     public static final long UNKNOWN = -1;
 
-    /// Of this release.
+    /// With the metadata versions of this release.
     public NodeRegistration(
             int nodeId,
             Uuid directoryId,

@@ -8,14 +8,14 @@ import java.util.List;
 import org.apache.kafka.common.message.AllocateProducerIdsRequestData;
 import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
 
-/// Blocks of producer ids: each id is given out once in the life of the cluster.
+/// Allocates blocks of producer ids. No id is ever reused within a cluster.
 public final class ProducerIds {
     private static final int BLOCK_SIZE = 1000;
 
     private ProducerIds() {}
 
-    /// @throws BrokerIdNotRegisteredException when the node that asks is not registered
-    /// @throws StaleBrokerEpochException when it has registered anew
+    /// @throws BrokerIdNotRegisteredException if the requesting node is not registered
+    /// @throws StaleBrokerEpochException if it has registered again since
     public static Decision<AllocateProducerIdsResponseData> allocate(
             AllocateProducerIdsRequestData request, ClusterImage image) {
         NodeImage node = NodeLifecycle.checked(image, request.brokerId(), request.brokerEpoch());

@@ -24,8 +24,8 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
-/// UnregisterBroker: a node leaves the cluster for good. Its replicas are given up, so it is refused while it lives,
-/// and where it would leave a partition with fewer replicas in sync than the topic wants, or with none.
+/// UnregisterBroker: removes a decommissioned node and its replicas for good. It is rejected while the node is
+/// unfenced, and if it would leave a partition's ISR empty or smaller than `min.insync.replicas`.
 public final class UnregisterNode {
     private static final int TOPICS_IN_MESSAGE = 10;
 
@@ -37,8 +37,8 @@ public final class UnregisterNode {
         this.configs = settings.effective(catalog, image);
     }
 
-    /// @throws BrokerIdNotRegisteredException when there is no such node
-    /// @throws InvalidRequestException when it can't go; the message names the topics that need it
+    /// @throws BrokerIdNotRegisteredException if there is no such node
+    /// @throws InvalidRequestException if it cannot be removed; the message names the topics that need it
     public static Decision<Boolean> decide(
             int nodeId, ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
         NodeImage node = image.node(nodeId)
@@ -66,7 +66,7 @@ public final class UnregisterNode {
                 commands.add(new Command.AssignPartition(topic.id(), index, without(node.id(), state, mayLead)));
             }
         }
-        if (!needed.isEmpty()) throw new InvalidRequestException(refusal(node.id(), needed));
+        if (!needed.isEmpty()) throw new InvalidRequestException(rejection(node.id(), needed));
         forgetDrain(node).ifPresent(commands::add);
         commands.add(new Command.RemoveNode(node.id(), node.epoch()));
         return new Decision<>(commands, true);
@@ -86,7 +86,7 @@ public final class UnregisterNode {
                 .orElse(1);
     }
 
-    /// A topic that wants more replicas in sync than would be left has to be content with those.
+    /// `min.insync.replicas` is capped at the number of replicas that remain.
     private static boolean dispensable(int nodeId, PartitionImage state, int minInSync) {
         long inSync = state.isr().stream().filter(replica -> replica != nodeId).count();
         int left = state.replicas().size() - 1;
@@ -113,7 +113,7 @@ public final class UnregisterNode {
         return Reassignments.next(reduced, mayLead).orElse(reduced);
     }
 
-    private static String refusal(int nodeId, Set<String> topics) {
+    private static String rejection(int nodeId, Set<String> topics) {
         String named =
                 String.join(", ", topics.stream().limit(TOPICS_IN_MESSAGE).toList());
         int more = topics.size() - TOPICS_IN_MESSAGE;

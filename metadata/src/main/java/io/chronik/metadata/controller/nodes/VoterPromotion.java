@@ -11,16 +11,17 @@ import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData.ReplicaState;
 
-/// How many nodes vote in the metadata quorum: as many as are wanted and there are, but an odd number, since two
-/// voters can lose less than one can. Voters are added, never removed.
+/// Decides when to promote an observer to a voter of the metadata quorum. The number of voters grows to the
+/// configured target, but stays odd, because an even number tolerates no more failures than one voter fewer. Voters
+/// are never removed here.
 public final class VoterPromotion {
     /// How far behind an observer may be when it becomes a voter.
     private static final long MAX_LAG_ENTRIES = 1_000;
 
     private VoterPromotion() {}
 
-    /// The next voter to add to the quorum `present`, if there are too few and a node that follows closely is there.
-    /// `listener` is that of the nodes among themselves.
+    /// The next voter to add to the quorum `present`, if it has too few and an observer has caught up. `listener`
+    /// is the listener between nodes.
     public static Optional<AddRaftVoterRequestData> next(
             DescribeQuorumResponseData.PartitionData present,
             ClusterImage image,

@@ -18,9 +18,9 @@ import org.apache.kafka.common.message.AlterPartitionRequestData.BrokerState;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
-/// AlterPartition: leaders change their in-sync sets. A change is made only on the state that the leader knew
-/// (compare and set by leader and partition epoch), and a replica joins only in the registration that the leader
-/// saw fetching. Where a partition moves, the step that the new set allows follows at once.
+/// AlterPartition: a leader changes the ISR of its partitions. The change is a compare-and-set on the leader epoch
+/// and the partition epoch. A replica joins only if its node still has the registration that the leader saw
+/// fetching. If the new ISR lets a reassignment advance, that happens in the same decision.
 public final class AlterPartitions {
     private static final long UNKNOWN_EPOCH = -1;
 
@@ -42,43 +42,44 @@ public final class AlterPartitions {
         }
         AlterPartitions decision = new AlterPartitions(request.brokerId(), image);
         AlterPartitionResponseData response = new AlterPartitionResponseData();
-        for (AlterPartitionRequestData.TopicData asked : request.topics()) {
-            AlterPartitionResponseData.TopicData answer =
-                    new AlterPartitionResponseData.TopicData().setTopicId(asked.topicId());
-            for (AlterPartitionRequestData.PartitionData partition : asked.partitions()) {
-                answer.partitions()
-                        .add(decision.alter(asked.topicId(), partition).setPartitionIndex(partition.partitionIndex()));
+        for (AlterPartitionRequestData.TopicData requested : request.topics()) {
+            AlterPartitionResponseData.TopicData result =
+                    new AlterPartitionResponseData.TopicData().setTopicId(requested.topicId());
+            for (AlterPartitionRequestData.PartitionData partition : requested.partitions()) {
+                result.partitions()
+                        .add(decision.alter(requested.topicId(), partition)
+                                .setPartitionIndex(partition.partitionIndex()));
             }
-            response.topics().add(answer);
+            response.topics().add(result);
         }
         return new Decision<>(decision.commands, response);
     }
 
     private AlterPartitionResponseData.PartitionData alter(
-            Uuid topicId, AlterPartitionRequestData.PartitionData asked) {
+            Uuid topicId, AlterPartitionRequestData.PartitionData requested) {
         Optional<TopicImage> topic = image.topic(topicId);
-        if (topic.isEmpty()) return refused(Errors.UNKNOWN_TOPIC_ID);
-        int index = asked.partitionIndex();
+        if (topic.isEmpty()) return rejected(Errors.UNKNOWN_TOPIC_ID);
+        int index = requested.partitionIndex();
         if (index < 0 || index >= topic.get().partitions().size()) {
-            return refused(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            return rejected(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         PartitionImage before = topic.get().partitions().get(index);
-        Map<Integer, Long> members = members(asked);
-        Errors problem = problem(asked, before, members);
-        if (problem != Errors.NONE) return refused(problem);
+        Map<Integer, Long> members = members(requested);
+        Errors problem = problem(requested, before, members);
+        if (problem != Errors.NONE) return rejected(problem);
         // In the order of the replicas, so that equal sets are equal lists.
         List<Integer> isr =
                 before.replicas().stream().filter(members::containsKey).toList();
         if (!isr.equals(before.isr())) {
             add(new Command.UpdateIsr(topicId, index, isr, before.leaderEpoch(), before.partitionEpoch() + 1));
         }
-        goOn(topicId, index);
+        advance(topicId, index);
         PartitionImage after = state(topicId, index);
-        return after.leader() == before.leader() ? answer(after) : refused(Errors.NEW_LEADER_ELECTED);
+        return after.leader() == before.leader() ? result(after) : rejected(Errors.NEW_LEADER_ELECTED);
     }
 
-    /// The move of a partition may be complete now; a leader that wants to stop may have found a successor.
-    private void goOn(Uuid topicId, int index) {
+    /// The new ISR may complete a reassignment, or give a leader in controlled shutdown a successor.
+    private void advance(Uuid topicId, int index) {
         PartitionElections elections = new PartitionElections(image, _ -> false);
         Reassignments.next(state(topicId, index), elections::mayLead)
                 .ifPresent(moved -> add(new Command.AssignPartition(topicId, index, moved)));
@@ -92,12 +93,12 @@ public final class AlterPartitions {
     }
 
     private Errors problem(
-            AlterPartitionRequestData.PartitionData asked, PartitionImage before, Map<Integer, Long> members) {
-        if (asked.leaderEpoch() < before.leaderEpoch()) return Errors.FENCED_LEADER_EPOCH;
-        if (asked.leaderEpoch() > before.leaderEpoch()) return Errors.NOT_CONTROLLER;
+            AlterPartitionRequestData.PartitionData requested, PartitionImage before, Map<Integer, Long> members) {
+        if (requested.leaderEpoch() < before.leaderEpoch()) return Errors.FENCED_LEADER_EPOCH;
+        if (requested.leaderEpoch() > before.leaderEpoch()) return Errors.NOT_CONTROLLER;
         if (before.leader() != sender) return Errors.INVALID_REQUEST;
-        if (asked.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;
-        if (asked.partitionEpoch() > before.partitionEpoch()) return Errors.NOT_CONTROLLER;
+        if (requested.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;
+        if (requested.partitionEpoch() > before.partitionEpoch()) return Errors.NOT_CONTROLLER;
         if (!members.containsKey(sender) || !new HashSet<>(before.replicas()).containsAll(members.keySet())) {
             return Errors.INVALID_REQUEST;
         }
@@ -107,8 +108,8 @@ public final class AlterPartitions {
         return Errors.NONE;
     }
 
-    /// Whoever is in the ISR stays eligible: the registration with which he came in is the present one, because
-    /// every later one takes him out. The leader need not know it then.
+    /// A current ISR member is eligible without an epoch, because a new registration would have removed it from the
+    /// ISR.
     private boolean eligible(int replica, long epoch, PartitionImage before) {
         Optional<NodeImage> node = image.node(replica);
         boolean present = node.filter(one -> one.epoch() == epoch).isPresent();
@@ -116,11 +117,11 @@ public final class AlterPartitions {
         return present && node.orElseThrow().mayJoinIsr();
     }
 
-    /// By replica, with the epoch of its node. Requests before version 3 do not know that.
-    private static Map<Integer, Long> members(AlterPartitionRequestData.PartitionData asked) {
+    /// The proposed ISR, with each node's epoch. Requests before version 3 have no epochs.
+    private static Map<Integer, Long> members(AlterPartitionRequestData.PartitionData requested) {
         Map<Integer, Long> members = new HashMap<>();
-        for (BrokerState member : asked.newIsrWithEpochs()) members.put(member.brokerId(), member.brokerEpoch());
-        for (int member : asked.newIsr()) members.putIfAbsent(member, UNKNOWN_EPOCH);
+        for (BrokerState member : requested.newIsrWithEpochs()) members.put(member.brokerId(), member.brokerEpoch());
+        for (int member : requested.newIsr()) members.putIfAbsent(member, UNKNOWN_EPOCH);
         return members;
     }
 
@@ -133,7 +134,7 @@ public final class AlterPartitions {
         return image.topic(topicId).orElseThrow().partitions().get(index);
     }
 
-    private static AlterPartitionResponseData.PartitionData answer(PartitionImage state) {
+    private static AlterPartitionResponseData.PartitionData result(PartitionImage state) {
         return new AlterPartitionResponseData.PartitionData()
                 .setLeaderId(state.leader())
                 .setLeaderEpoch(state.leaderEpoch())
@@ -141,7 +142,7 @@ public final class AlterPartitions {
                 .setPartitionEpoch(state.partitionEpoch());
     }
 
-    private static AlterPartitionResponseData.PartitionData refused(Errors error) {
+    private static AlterPartitionResponseData.PartitionData rejected(Errors error) {
         return new AlterPartitionResponseData.PartitionData().setErrorCode(error.code());
     }
 }

@@ -26,7 +26,7 @@ import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.R
 import org.apache.kafka.common.message.AlterPartitionReassignmentsResponseData.ReassignableTopicResponse;
 import org.apache.kafka.common.requests.ApiError;
 
-/// AlterPartitionReassignments: partitions begin to move to other replicas, change where they move to, or go back.
+/// AlterPartitionReassignments: starts, changes or cancels reassignments.
 public final class AlterReassignments {
     private final ClusterImage image;
     private final boolean replicationFactorMayChange;
@@ -41,7 +41,7 @@ public final class AlterReassignments {
         this.mayLead = new PartitionElections(image, _ -> false)::mayLead;
     }
 
-    /// The same, within the memory limit of the nodes that get replicas.
+    /// `memory` limits the replicas that a node may get.
     public static Decision<AlterPartitionReassignmentsResponseData> decide(
             AlterPartitionReassignmentsRequestData request, ClusterImage image, MemoryLimits memory) {
         AlterReassignments decision = new AlterReassignments(image, request.allowReplicationFactorChange(), memory);
@@ -63,23 +63,23 @@ public final class AlterReassignments {
         return new Decision<>(decision.commands, response);
     }
 
-    private ApiError alter(String name, ReassignablePartition asked) {
-        // The name stands once in the answer: in each partition's message it could fill the memory.
+    private ApiError alter(String name, ReassignablePartition requested) {
+        // The messages omit the topic name: repeated for each partition, it could exhaust the memory.
         try {
             TopicImage topic = image.topic(name)
                     .orElseThrow(() -> new UnknownTopicOrPartitionException("There is no such topic."));
-            int partition = asked.partitionIndex();
+            int partition = requested.partitionIndex();
             if (partition < 0 || partition >= topic.partitions().size()) {
                 throw new UnknownTopicOrPartitionException("There is no such partition.");
             }
             PartitionImage state = topic.partitions().get(partition);
             Optional<PartitionImage> next =
-                    asked.replicas() == null ? Optional.of(cancelled(state)) : move(state, asked.replicas());
+                    requested.replicas() == null ? Optional.of(cancelled(state)) : move(state, requested.replicas());
             next.ifPresent(one -> admission.admitMove(state, one));
             next.ifPresent(one -> commands.add(new Command.AssignPartition(topic.id(), partition, one)));
             return ApiError.NONE;
-        } catch (ApiException refused) {
-            return ApiError.fromThrowable(refused);
+        } catch (ApiException rejected) {
+            return ApiError.fromThrowable(rejected);
         }
     }
 
@@ -117,10 +117,11 @@ public final class AlterReassignments {
         }
     }
 
-    /// The partition on its way to `target`, or already there; empty when that changes nothing. What was being added
-    /// and is not wanted any more goes at once.
+    /// The partition's state while it is reassigned to `target`, or its final state if that is possible
+    /// immediately. Empty if nothing changes. Replicas that were being added and are not in `target` are dropped at
+    /// once.
     ///
-    /// @throws InvalidReplicaAssignmentException when nobody could lead it on the way
+    /// @throws InvalidReplicaAssignmentException if no replica could lead it meanwhile
     static Optional<PartitionImage> moved(PartitionImage state, List<Integer> target, IntPredicate mayLead) {
         List<Integer> original = Reassignments.original(state);
         List<Integer> removing = Reassignments.without(original, target);

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 
-/// How a node is emptied: a few partitions at a time move from it to the node that has the fewest replicas, in a rack
-/// that has no copy yet if there is one.
+/// Drains a node by reassigning a few of its partitions at a time. Each replica goes to the node with the fewest
+/// replicas, preferably in a rack that has no replica of that partition.
 public final class DrainPlan {
     private final ClusterImage image;
     private final IntPredicate mayLead;
@@ -24,13 +24,13 @@ public final class DrainPlan {
         this.mayLead = new PartitionElections(image, _ -> false)::mayLead;
     }
 
-    /// The moves to begin now, so that at most `maxMoves` partitions move away from `nodeId` at the same time. None
-    /// when it is empty, and for partitions that no other node can take.
+    /// The reassignments to start now, so that at most `maxMoves` partitions move off `nodeId` at a time.
+    /// Partitions that no other node can take are skipped.
     public static List<Command> next(ClusterImage image, int nodeId, int maxMoves) {
         return new DrainPlan(image).next(nodeId, maxMoves);
     }
 
-    /// The moves to begin for all nodes that are being drained.
+    /// The reassignments to start now for all draining nodes.
     public static List<Command> next(ClusterImage image, int maxMoves) {
         List<Command> commands = new ArrayList<>();
         ClusterImage newest = image;
@@ -79,7 +79,7 @@ public final class DrainPlan {
         });
     }
 
-    /// A partition that nobody can lead waits.
+    /// A partition without an eligible leader is skipped for now.
     private Optional<PartitionImage> begun(PartitionImage state, List<Integer> replicas) {
         try {
             return AlterReassignments.moved(state, replicas, mayLead);

@@ -18,7 +18,7 @@ import org.apache.kafka.common.message.ElectLeadersResponseData.ReplicaElectionR
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// ElectLeaders: an operator wants the preferred replica to lead, or any replica rather than none.
+/// ElectLeaders: preferred and unclean leader elections at an operator's request.
 public final class ElectLeaders {
     private final ClusterImage image;
     private final ElectionType type;
@@ -31,26 +31,26 @@ public final class ElectLeaders {
         this.elections = new PartitionElections(image, _ -> true);
     }
 
-    /// @throws InvalidRequestException for a kind of election that there is not
+    /// @throws InvalidRequestException for an unknown election type
     public static Decision<ElectLeadersResponseData> decide(ElectLeadersRequestData request, ClusterImage image) {
         ElectLeaders decision = new ElectLeaders(image, type(request.electionType()));
         ElectLeadersResponseData response = new ElectLeadersResponseData();
         if (request.topicPartitions() == null) {
             for (TopicImage topic : new TreeMap<>(image.topicsByName()).values()) decision.all(topic, response);
         } else {
-            for (TopicPartitions asked : request.topicPartitions()) decision.some(asked, response);
+            for (TopicPartitions requested : request.topicPartitions()) decision.some(requested, response);
         }
         return new Decision<>(decision.elected.commands(), response);
     }
 
-    private static ElectionType type(byte asked) {
+    private static ElectionType type(byte requested) {
         for (ElectionType type : ElectionType.values()) {
-            if (type.value == asked) return type;
+            if (type.value == requested) return type;
         }
-        throw new InvalidRequestException("Unknown election type " + asked);
+        throw new InvalidRequestException("Unknown election type " + requested);
     }
 
-    /// Who asks for everything wants to hear of what was to be done.
+    /// A request for all partitions gets results only for those that needed an election.
     private void all(TopicImage topic, ElectLeadersResponseData response) {
         ReplicaElectionResult result = new ReplicaElectionResult().setTopic(topic.name());
         IntStream.range(0, topic.partitions().size())
@@ -62,16 +62,16 @@ public final class ElectLeaders {
         }
     }
 
-    private void some(TopicPartitions asked, ElectLeadersResponseData response) {
-        ReplicaElectionResult result = new ReplicaElectionResult().setTopic(asked.topic());
-        for (int partition : asked.partitions()) result.partitionResult().add(elect(asked.topic(), partition));
+    private void some(TopicPartitions requested, ElectLeadersResponseData response) {
+        ReplicaElectionResult result = new ReplicaElectionResult().setTopic(requested.topic());
+        for (int partition : requested.partitions()) result.partitionResult().add(elect(requested.topic(), partition));
         response.replicaElectionResults().add(result);
     }
 
     private PartitionResult elect(String name, int partition) {
         Optional<TopicImage> topic = image.topic(name);
         ApiError error;
-        // The name stands once in the answer: in each partition's message it could fill the memory.
+        // The messages omit the topic name: repeated for each partition, it could exhaust the memory.
         if (topic.isEmpty()) {
             error = new ApiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, "No such topic");
         } else if (partition < 0 || partition >= topic.get().partitions().size()) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
-/// Elections of many partitions, gathered into commands that are small enough for one record of the log each.
+/// Groups the elections of many partitions into commands that each fit in one record of the metadata log.
 final class ElectionBatches {
     private static final int MAX_PARTITIONS_PER_COMMAND = 10_000;
 

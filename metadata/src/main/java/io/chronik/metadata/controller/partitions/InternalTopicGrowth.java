@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 
-/// The topics that the cluster itself needs get more replicas when there are more nodes: they may have been made when
-/// there was one. The order of the replicas changes with that, so that all of them get their share of leading.
+/// Raises the replication factor of internal topics as nodes join, because they may have been created on a single
+/// node. It also reorders the replicas, so that preferred leadership is spread over all nodes.
 public final class InternalTopicGrowth {
     private final ClusterImage image;
     private final int replicationFactor;
     private final ReplicaTargets targets;
     private final IntPredicate mayLead;
 
-    /// How many partitions of the topic each node is the preferred leader of, with what is decided here.
+    /// How many of the topic's partitions each node is the preferred leader of, including the changes decided here.
     private final Map<Integer, Integer> preferred = new HashMap<>();
 
     private InternalTopicGrowth(ClusterImage image, int replicationFactor) {
@@ -33,8 +33,8 @@ public final class InternalTopicGrowth {
         this.mayLead = new PartitionElections(image, _ -> false)::mayLead;
     }
 
-    /// What to begin now so that at most `maxMoves` partitions of `topic` grow at the same time, up to
-    /// `replicationFactor` replicas or as many as there are nodes to take them.
+    /// The reassignments to start now, so that at most `maxMoves` partitions of `topic` grow at a time. The target
+    /// is `replicationFactor`, or the number of eligible nodes if that is lower.
     public static List<Command> next(ClusterImage image, String topic, int replicationFactor, int maxMoves) {
         return image.topic(topic)
                 .map(present -> new InternalTopicGrowth(image, replicationFactor).grow(present, maxMoves))
@@ -80,7 +80,7 @@ public final class InternalTopicGrowth {
         if (!state.replicas().isEmpty()) preferred.merge(state.replicas().getFirst(), count, Integer::sum);
     }
 
-    /// The replica that leads least, or the one that is first already when it leads no more than that.
+    /// Puts the replica with the fewest preferred leaderships first. On a tie, the current first one stays.
     private void putFirst(List<Integer> replicas) {
         int first = Collections.min(replicas, Comparator.comparingInt(node -> preferred.getOrDefault(node, 0)));
         replicas.remove(Integer.valueOf(first));

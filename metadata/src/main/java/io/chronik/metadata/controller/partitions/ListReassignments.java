@@ -12,7 +12,7 @@ import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingPartitionReassignment;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData.OngoingTopicReassignment;
 
-/// ListPartitionReassignments: which partitions are moving, of those that were asked for or of all.
+/// ListPartitionReassignments: the reassignments in progress, of the requested partitions or of all.
 public final class ListReassignments {
     private ListReassignments() {}
 
@@ -28,8 +28,8 @@ public final class ListReassignments {
                         IntStream.range(0, topic.partitions().size()).boxed().toList());
             }
         } else {
-            for (ListPartitionReassignmentsTopics asked : request.topics()) {
-                image.topic(asked.name()).ifPresent(topic -> add(response, topic, asked.partitionIndexes()));
+            for (ListPartitionReassignmentsTopics requested : request.topics()) {
+                image.topic(requested.name()).ifPresent(topic -> add(response, topic, requested.partitionIndexes()));
             }
         }
         return response;

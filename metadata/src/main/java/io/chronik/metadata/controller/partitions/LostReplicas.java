@@ -13,8 +13,8 @@ import org.apache.kafka.common.message.AssignReplicasToDirsResponseData.Partitio
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData.TopicData;
 import org.apache.kafka.common.protocol.Errors;
 
-/// AssignReplicasToDirs, of which only one thing is known here: replicas of a node are lost ([#LOST]). They leave the
-/// ISRs, also where nobody else is: then there is no leader, rather than one that has nothing.
+/// AssignReplicasToDirs, which Chronik supports only to report replicas as [#LOST]. A lost replica leaves the ISR
+/// even if it is the last member, because a partition without a leader is better than a leader without the data.
 public final class LostReplicas {
     /// What Kafka calls DirectoryId.LOST.
     public static final Uuid LOST = new Uuid(0L, 2L);

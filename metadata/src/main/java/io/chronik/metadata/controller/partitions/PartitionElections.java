@@ -11,23 +11,23 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
-/// Who leads which partition after something happened to a node: an in-sync replica that may lead, the first in
-/// order of preference. Without one there is no leader, unless the topic allows an unclean election: then any
-/// replica that may lead, and what the others had is lost.
+/// Elects leaders and adjusts ISRs after a node's state has changed. The leader is the first eligible ISR member in
+/// replica order. If there is none, the partition has no leader, unless the topic allows an unclean election. Then
+/// any eligible replica is elected, and the records that only the others had are lost.
 ///
-/// A leader begins a new epoch whenever it is elected, and also when it stays but its process is another one. The
-/// image that is given already shows the node as it is after the event.
+/// The leader epoch increases with every election, and also when the leader stays but has a new process. The given
+/// image must already show the node's new state.
 public final class PartitionElections {
-    /// What happens to the ISR and to the leader's term.
+    /// How a node's state change affects the ISR and the leader epoch.
     private record Event(int node, Isr isr, boolean newProcess) {
         enum Isr {
-            /// Without those that do not live, where the node leads now.
-            OF_THE_LIVING,
-            /// Without the node, where another in-sync replica may lead. Where none may, all stay: nothing is
-            /// acknowledged until one of them is back, and whoever comes first has everything.
-            LEFT_TO_OTHERS,
-            /// Without the node: it has no data.
-            LEFT
+            /// Removes the fenced members, in the partitions that the node now leads.
+            WITHOUT_FENCED,
+            /// Removes the node if another ISR member can lead. Otherwise all members stay: nothing is
+            /// acknowledged until one of them returns, so whichever returns first has all the data.
+            LEAVE_IF_OTHER_LEADS,
+            /// Removes the node, which has lost its data.
+            LEAVE
         }
     }
 
@@ -39,33 +39,33 @@ public final class PartitionElections {
         this.uncleanAllowed = uncleanAllowed;
     }
 
-    /// The node does not live, as far as is known, but its disk may come back.
+    /// The node is presumed dead, but may return with its data.
     public List<Command> onFenced(int node) {
-        return after(new Event(node, Event.Isr.LEFT_TO_OTHERS, false));
+        return after(new Event(node, Event.Isr.LEAVE_IF_OTHER_LEADS, false));
     }
 
-    /// Another process of a node is there, with the same disk and fenced. `heard`: which other nodes are known to live,
-    /// and are not only not known to be dead.
+    /// A new, fenced process of the node has registered with the same disk. `heard` tells which other nodes are
+    /// known to be alive, and not merely unfenced.
     public List<Command> onRegistered(int node, IntPredicate heard) {
-        return after(new Event(node, Event.Isr.LEFT_TO_OTHERS, true), heard);
+        return after(new Event(node, Event.Isr.LEAVE_IF_OTHER_LEADS, true), heard);
     }
 
-    /// The node leads nothing that others can lead, and goes on with the rest until it is gone.
+    /// The node gives up the leaderships that others can take, and keeps the rest until it stops.
     public List<Command> onShuttingDown(int node) {
-        return after(new Event(node, Event.Isr.LEFT_TO_OTHERS, false));
+        return after(new Event(node, Event.Isr.LEAVE_IF_OTHER_LEADS, false));
     }
 
-    /// The node lives, and what it has on its disk counts again.
+    /// The node is alive and eligible to lead again.
     public List<Command> onUnfenced(int node) {
-        return after(new Event(node, Event.Isr.OF_THE_LIVING, false));
+        return after(new Event(node, Event.Isr.WITHOUT_FENCED, false));
     }
 
-    /// The node has lost its data, wherever it is in the ISR.
+    /// The node has lost its data, so it leaves every ISR.
     public List<Command> onNewDisk(int node) {
-        return after(new Event(node, Event.Isr.LEFT, true));
+        return after(new Event(node, Event.Isr.LEAVE, true));
     }
 
-    /// Leaders for the partitions of these topics that have none.
+    /// Elects leaders for the leaderless partitions of these topics.
     public List<Command> forLeaderless(Collection<TopicImage> topics) {
         ElectionBatches batches = new ElectionBatches();
         for (TopicImage topic : topics) {
@@ -79,12 +79,12 @@ public final class PartitionElections {
         return batches.commands();
     }
 
-    /// A better leader for one partition, if it is not led by one that may lead.
+    /// Elects another leader for one partition if the current one is not eligible.
     Optional<Command.Election> settled(TopicImage topic, int partition, PartitionImage before) {
         return change(topic, partition, before, before.isr(), false);
     }
 
-    /// Whether another than the preferred replica leads though that one could.
+    /// Whether the preferred replica could lead but does not.
     boolean imbalanced(PartitionImage state) {
         if (state.replicas().isEmpty()) return false;
         int preferred = state.replicas().getFirst();
@@ -101,7 +101,7 @@ public final class PartitionElections {
                 false);
     }
 
-    /// Any replica that may lead, in sync if there is one; empty when there is none.
+    /// Elects any eligible replica, preferably from the ISR. Empty if there is none.
     Optional<Command.Election> unclean(int partition, PartitionImage before) {
         int inSync = first(before.replicas(), before.isr());
         int leader = inSync == PartitionImage.NO_LEADER ? first(before.replicas(), before.replicas()) : inSync;
@@ -121,7 +121,7 @@ public final class PartitionElections {
         return node != null && node.mayLead();
     }
 
-    /// One replica of the node is gone, or damaged, and the node lives.
+    /// A live node has lost one replica, or it is damaged.
     Optional<Command.Election> onLostReplica(int node, TopicImage topic, int partition, PartitionImage before) {
         List<Integer> others = without(node, before.isr());
         if (others.equals(before.isr()) && before.leader() != node) return Optional.empty();
@@ -142,7 +142,7 @@ public final class PartitionElections {
                 boolean newTerm = event.newProcess() && before.leader() == event.node();
                 change(topic, index, before, isr(event, before, heard), newTerm)
                         .map(election ->
-                                event.isr() == Event.Isr.OF_THE_LIVING ? ofTheLiving(election, event) : election)
+                                event.isr() == Event.Isr.WITHOUT_FENCED ? withoutFenced(election, event) : election)
                         .ifPresent(election -> batches.add(topic.id(), election));
             }
         }
@@ -152,15 +152,17 @@ public final class PartitionElections {
     private List<Integer> isr(Event event, PartitionImage before, IntPredicate heard) {
         List<Integer> others = without(event.node(), before.isr());
         return switch (event.isr()) {
-            case OF_THE_LIVING -> before.isr();
-            case LEFT -> others;
-            case LEFT_TO_OTHERS ->
-                others.stream().anyMatch(other -> goesOn(other, before) && heard.test(other)) ? others : before.isr();
+            case WITHOUT_FENCED -> before.isr();
+            case LEAVE -> others;
+            case LEAVE_IF_OTHER_LEADS ->
+                others.stream().anyMatch(other -> canKeepLeading(other, before) && heard.test(other))
+                        ? others
+                        : before.isr();
         };
     }
 
-    private boolean goesOn(int member, PartitionImage before) {
-        return mayLead(member) || (member == before.leader() && lives(member));
+    private boolean canKeepLeading(int member, PartitionImage before) {
+        return mayLead(member) || (member == before.leader() && isUnfenced(member));
     }
 
     private static List<Integer> without(int node, List<Integer> replicas) {
@@ -169,12 +171,12 @@ public final class PartitionElections {
                 : replicas;
     }
 
-    private Command.Election ofTheLiving(Command.Election election, Event event) {
+    private Command.Election withoutFenced(Command.Election election, Event event) {
         if (election.leader() != event.node()) return election;
         return new Command.Election(
                 election.partition(),
                 election.leader(),
-                election.isr().stream().filter(this::lives).toList(),
+                election.isr().stream().filter(this::isUnfenced).toList(),
                 election.leaderEpoch(),
                 election.partitionEpoch(),
                 election.unclean());
@@ -186,7 +188,7 @@ public final class PartitionElections {
         List<Integer> nextIsr = isr;
         boolean unclean = false;
         if (leader == PartitionImage.NO_LEADER && uncleanAllowed.test(topic)) {
-            // Whoever has just left the ISR has nothing, or does not live: the last to be asked.
+            // A replica that has just left the ISR is dead or has no data, so it is the last choice.
             List<Integer> eligible = before.replicas().stream()
                     .filter(replica -> isr.contains(replica) || !before.isr().contains(replica))
                     .toList();
@@ -211,8 +213,8 @@ public final class PartitionElections {
         if (inSync && mayLead(before.leader())) return before.leader();
         int another = first(before.replicas(), isr);
         if (another != PartitionImage.NO_LEADER) return another;
-        // Who stops goes on leading what nobody else can lead.
-        return inSync && lives(before.leader()) ? before.leader() : PartitionImage.NO_LEADER;
+        // A node in controlled shutdown keeps leading what no other node can lead.
+        return inSync && isUnfenced(before.leader()) ? before.leader() : PartitionImage.NO_LEADER;
     }
 
     private int first(List<Integer> replicas, List<Integer> eligible) {
@@ -222,7 +224,7 @@ public final class PartitionElections {
         return PartitionImage.NO_LEADER;
     }
 
-    private boolean lives(int nodeId) {
+    private boolean isUnfenced(int nodeId) {
         NodeImage node = image.nodes().get(nodeId);
         return node != null && !node.fenced();
     }

@@ -10,15 +10,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 
-/// Gives leadership back to the preferred replicas, so that it is spread as the replicas are. Only where nothing has
-/// changed since the look before: who has just come back may be gone again soon.
+/// Moves leadership back to the preferred replicas, which spreads it as evenly as the replicas. A partition is
+/// moved only if it has not changed since the previous check, because a node that has just returned may fail again.
 public final class PreferredLeaderBalancer {
     private record Imbalance(Uuid topic, int partition) {}
 
-    /// The partition epochs at the last look, of partitions that another replica should lead.
+    /// The partition epochs at the previous check, of the partitions that were not led by their preferred replica.
     private Map<Imbalance, Integer> seen = new HashMap<>();
 
-    /// Looks at all partitions; gives back at most `max`.
+    /// Checks all partitions, and returns at most `max` elections.
     public List<Command> next(ClusterImage image, int max) {
         PartitionElections elections = new PartitionElections(image, _ -> false);
         ElectionBatches batches = new ElectionBatches();

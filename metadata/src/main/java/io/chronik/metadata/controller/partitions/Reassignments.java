@@ -5,24 +5,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 
-/// How a partition moves to other nodes: the new replicas are added, catch up and join the ISR like any other; when
-/// all of them are in it, the old ones go.
+/// The steps of a partition reassignment. The new replicas are added, catch up, and join the ISR like any other.
+/// Once all target replicas are in the ISR, the old ones are removed.
 public final class Reassignments {
     private Reassignments() {}
 
-    /// The replicas that a partition moves to, or has.
+    /// The target replicas of a reassignment, or the current replicas if there is none.
     public static List<Integer> target(PartitionImage state) {
         return without(state.replicas(), state.removing());
     }
 
-    /// The replicas that it moves from, or has.
+    /// The original replicas of a reassignment, or the current replicas if there is none.
     static List<Integer> original(PartitionImage state) {
         return without(state.replicas(), state.adding());
     }
 
-    /// The state in which the move is complete, as soon as that is possible: all of the new replicas are in the ISR
-    /// and one of them can lead. A new leader epoch begins even when the leader stays, so that what a removed
-    /// replica still sends is of an old one.
+    /// The state that completes the reassignment, once all target replicas are in the ISR and one of them can lead.
+    /// The leader epoch increases even if the leader stays, which fences the requests of removed replicas.
     public static Optional<PartitionImage> next(PartitionImage state, IntPredicate mayLead) {
         if (!state.moving()) return Optional.empty();
         List<Integer> target = target(state);
@@ -30,7 +29,7 @@ public final class Reassignments {
         return settle(state, target, mayLead);
     }
 
-    /// The partition stays with `replicas`, which are among those it has; empty when none of them could lead.
+    /// Ends the reassignment with `replicas`, a subset of the current ones. Empty if none of them could lead.
     static Optional<PartitionImage> settle(PartitionImage state, List<Integer> replicas, IntPredicate mayLead) {
         List<Integer> isr = replicas.stream().filter(state.isr()::contains).toList();
         int leader = state.leader();

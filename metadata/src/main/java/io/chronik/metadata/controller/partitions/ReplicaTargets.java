@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Where one more replica of a partition goes: to a rack that has no copy yet if there is one, there to the node with
-/// the fewest replicas, counting what was chosen before.
+/// Chooses the node for an additional replica: preferably in a rack without a replica of that partition, and there
+/// the node with the fewest replicas, counting earlier choices.
 final class ReplicaTargets {
     private final ClusterImage image;
     private final Map<Integer, Long> chosen = new HashMap<>();
@@ -37,7 +37,7 @@ final class ReplicaTargets {
         return target;
     }
 
-    /// Nodes without a rack are one each.
+    /// A node without a rack counts as a rack of its own.
     private static boolean isIn(List<@Nullable String> racks, @Nullable String rack) {
         return rack != null && racks.stream().anyMatch(one -> Objects.equals(one, rack));
     }

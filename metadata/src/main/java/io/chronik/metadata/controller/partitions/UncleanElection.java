@@ -8,7 +8,8 @@ import io.chronik.metadata.controller.ControllerSettings;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.TopicConfig;
 
-/// Which topics rather lose acknowledged records than have no leader: none, unless an operator said so.
+/// Tells which topics have `unclean.leader.election.enable` set, and so prefer losing acknowledged records to
+/// having no leader.
 public final class UncleanElection {
     private UncleanElection() {}
 

@@ -1,3 +1,8 @@
+/// Decisions about existing partitions: leader elections, ISR changes and reassignments, including those that drain
+/// a node or grow an internal topic.
+///
+/// Start reading at [PartitionElections], whose rules the other classes share, then [AlterPartitions] and
+/// [Reassignments].
 @NullMarked
 package io.chronik.metadata.controller.partitions;
 

@@ -27,7 +27,7 @@ import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartit
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// CreatePartitions: topics grow, never shrink. New partitions get as many replicas as partition 0 has.
+/// CreatePartitions: adds partitions to topics. New partitions get the replication factor of partition 0.
 public final class CreatePartitions {
     private final ClusterImage image;
     private final List<Command> commands = new ArrayList<>();
@@ -41,7 +41,9 @@ public final class CreatePartitions {
         this.quota = quota;
     }
 
-    /// The same, within the client's quota and the memory limit.
+    /// Decides within the client's quota and the memory limit.
+    ///
+    /// @throws PolicyViolationException if the request adds too many partitions in total
     public static Decision<CreatePartitionsResponseData> decide(
             CreatePartitionsRequestData request,
             ClusterImage image,
@@ -66,51 +68,51 @@ public final class CreatePartitions {
 
     private static long additional(CreatePartitionsRequestData request, ClusterImage image) {
         long total = 0;
-        for (CreatePartitionsTopic asked : request.topics()) {
-            long present = image.topic(asked.name())
+        for (CreatePartitionsTopic requested : request.topics()) {
+            long present = image.topic(requested.name())
                     .map(topic -> topic.partitions().size())
-                    .orElse(asked.count());
-            total += Math.max(0, asked.count() - present);
+                    .orElse(requested.count());
+            total += Math.max(0, requested.count() - present);
         }
         return total;
     }
 
-    private ApiError grow(CreatePartitionsTopic asked) {
+    private ApiError grow(CreatePartitionsTopic requested) {
         try {
-            TopicImage topic = image.topic(asked.name())
+            TopicImage topic = image.topic(requested.name())
                     .orElseThrow(
                             () -> new UnknownTopicOrPartitionException(Errors.UNKNOWN_TOPIC_OR_PARTITION.message()));
-            int additional = additional(asked, topic.partitions().size());
-            List<PartitionImage> added = partitions(asked, topic, additional);
+            int additional = additional(requested, topic.partitions().size());
+            List<PartitionImage> added = partitions(requested, topic, additional);
             admission.admitPartitions(topic.name(), added, () -> quota.take(additional));
             ImageSnapshot.add(topic.id(), topic.partitions().size(), added, commands::add);
             return ApiError.NONE;
-        } catch (ApiException refused) {
-            return ApiError.fromThrowable(refused);
+        } catch (ApiException rejected) {
+            return ApiError.fromThrowable(rejected);
         }
     }
 
-    private int additional(CreatePartitionsTopic asked, int present) {
-        if (Topic.isInternal(asked.name())) {
-            throw new InvalidPartitionsException("The topic " + asked.name()
+    private int additional(CreatePartitionsTopic requested, int present) {
+        if (Topic.isInternal(requested.name())) {
+            throw new InvalidPartitionsException("The topic " + requested.name()
                     + " cannot get more partitions: its partition count maps groups and transactions to their"
                     + " coordinators. To change the count, delete the topic.");
         }
-        if (asked.count() == present) {
+        if (requested.count() == present) {
             throw new InvalidPartitionsException("Topic already has " + present + " partition(s).");
         }
-        if (asked.count() < present) {
-            throw new InvalidPartitionsException("The topic " + asked.name() + " currently has " + present
-                    + " partition(s); " + asked.count() + " would not be an increase.");
+        if (requested.count() < present) {
+            throw new InvalidPartitionsException("The topic " + requested.name() + " currently has " + present
+                    + " partition(s); " + requested.count() + " would not be an increase.");
         }
-        return asked.count() - present;
+        return requested.count() - present;
     }
 
-    private List<PartitionImage> partitions(CreatePartitionsTopic asked, TopicImage topic, int additional) {
+    private List<PartitionImage> partitions(CreatePartitionsTopic requested, TopicImage topic, int additional) {
         NewPartitions fresh = new NewPartitions(image);
         int first = topic.partitions().size();
         int replicationFactor = topic.partitions().getFirst().replicas().size();
-        List<CreatePartitionsAssignment> assignments = asked.assignments();
+        List<CreatePartitionsAssignment> assignments = requested.assignments();
         if (assignments == null) {
             return fresh.placed(first, additional, replicationFactor, topic.id().getMostSignificantBits());
         }

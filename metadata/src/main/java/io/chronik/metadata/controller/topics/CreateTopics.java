@@ -44,9 +44,9 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicRe
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// CreateTopics. Each topic of a request succeeds or fails by itself, and sees those before it.
+/// CreateTopics. Each topic of a request succeeds or fails independently, and sees the ones before it.
 public final class CreateTopics {
-    /// Of all topics of one request together, as in Kafka.
+    /// For all topics of one request together, as in Kafka.
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
     private static final int DEFAULT = -1;
@@ -79,7 +79,10 @@ public final class CreateTopics {
         this.namesByCollision = new HashMap<>();
     }
 
-    /// The same, for somebody who may not make as many partitions as he likes.
+    /// Replica placement is derived from the new topics' `ids`. A topic that an earlier attempt of the same request
+    /// created is reported as created.
+    ///
+    /// @throws PolicyViolationException if the request has too many partitions in total
     public static Decision<CreateTopicsResponseData> decide(
             CreateTopicsRequestData request,
             ClusterImage image,
@@ -104,8 +107,8 @@ public final class CreateTopics {
             if (repeated.contains(topic.name())) continue;
             try {
                 response.topics().add(create(topic, ids));
-            } catch (ApiException refused) {
-                response.topics().add(failed(topic.name(), refused));
+            } catch (ApiException rejected) {
+                response.topics().add(failed(topic.name(), rejected));
             }
         }
         return new Decision<>(request.validateOnly() ? List.of() : commands, response);
@@ -290,8 +293,8 @@ public final class CreateTopics {
         return repeated;
     }
 
-    private static CreatableTopicResult failed(String name, ApiException refused) {
-        ApiError error = ApiError.fromThrowable(refused);
+    private static CreatableTopicResult failed(String name, ApiException rejected) {
+        ApiError error = ApiError.fromThrowable(rejected);
         return new CreatableTopicResult()
                 .setName(name)
                 .setErrorCode(error.error().code())

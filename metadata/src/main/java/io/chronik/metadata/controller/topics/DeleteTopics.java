@@ -35,7 +35,7 @@ public final class DeleteTopics {
         this.quota = quota;
     }
 
-    /// The same, for somebody who may not remove as many partitions as he likes.
+    /// The deleted partitions are charged to `quota`.
     public static Decision<DeleteTopicsResponseData> decide(
             DeleteTopicsRequestData request,
             ClusterImage image,
@@ -47,7 +47,7 @@ public final class DeleteTopics {
         if (settings.topicDeletion()) {
             decision.delete(topics);
         } else {
-            topics.forEach(topic -> decision.refuse(topic, Errors.TOPIC_DELETION_DISABLED, null));
+            topics.forEach(topic -> decision.reject(topic, Errors.TOPIC_DELETION_DISABLED, null));
         }
         return new Decision<>(decision.commands, decision.response);
     }
@@ -55,12 +55,12 @@ public final class DeleteTopics {
     private void delete(List<DeleteTopicState> topics) {
         Map<Object, Integer> times = new HashMap<>();
         topics.forEach(topic -> times.merge(keyOf(topic), 1, Integer::sum));
-        Set<Object> refusedAsRepeated = new HashSet<>();
+        Set<Object> rejectedDuplicates = new HashSet<>();
         for (DeleteTopicState topic : topics) {
             if (times.getOrDefault(keyOf(topic), 0) == 1 || !isWellFormed(topic)) {
                 delete(topic);
-            } else if (refusedAsRepeated.add(keyOf(topic))) {
-                refuse(
+            } else if (rejectedDuplicates.add(keyOf(topic))) {
+                reject(
                         topic,
                         Errors.INVALID_REQUEST,
                         topic.name() == null ? "Duplicate topic id." : "Duplicate topic name.");
@@ -68,22 +68,29 @@ public final class DeleteTopics {
         }
     }
 
-    private void delete(DeleteTopicState asked) {
-        if (!isWellFormed(asked)) {
-            refuse(
-                    asked,
+    private void delete(DeleteTopicState requested) {
+        if (!isWellFormed(requested)) {
+            reject(
+                    requested,
                     Errors.INVALID_REQUEST,
-                    asked.name() == null
+                    requested.name() == null
                             ? "Neither topic name nor id were specified."
                             : "You may not specify both topic name and topic id.");
             return;
         }
-        Optional<TopicImage> topic = asked.name() == null ? image.topic(asked.topicId()) : image.topic(asked.name());
+        Optional<TopicImage> topic =
+                requested.name() == null ? image.topic(requested.topicId()) : image.topic(requested.name());
         if (topic.isEmpty()) {
-            refuse(asked, asked.name() == null ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION, null);
+            reject(
+                    requested,
+                    requested.name() == null ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                    null);
         } else if (!deleted.add(topic.get().id())) {
-            refuse(asked, Errors.INVALID_REQUEST, "The provided topic name maps to an ID that was already supplied.");
-        } else if (mayDelete(asked, topic.get())) {
+            reject(
+                    requested,
+                    Errors.INVALID_REQUEST,
+                    "The provided topic name maps to an ID that was already supplied.");
+        } else if (mayDelete(requested, topic.get())) {
             commands.add(new Command.DeleteTopic(topic.get().id()));
             response.responses()
                     .add(new DeletableTopicResult()
@@ -93,31 +100,31 @@ public final class DeleteTopics {
         }
     }
 
-    private boolean mayDelete(DeleteTopicState asked, TopicImage topic) {
+    private boolean mayDelete(DeleteTopicState requested, TopicImage topic) {
         try {
             quota.take(topic.partitions().size());
             return true;
-        } catch (ThrottlingQuotaExceededException refused) {
-            refuse(asked, Errors.THROTTLING_QUOTA_EXCEEDED, refused.getMessage());
+        } catch (ThrottlingQuotaExceededException rejected) {
+            reject(requested, Errors.THROTTLING_QUOTA_EXCEEDED, rejected.getMessage());
             return false;
         }
     }
 
-    private void refuse(DeleteTopicState asked, Errors error, @Nullable String message) {
+    private void reject(DeleteTopicState requested, Errors error, @Nullable String message) {
         response.responses()
                 .add(new DeletableTopicResult()
-                        .setName(asked.name())
-                        .setTopicId(asked.topicId())
+                        .setName(requested.name())
+                        .setTopicId(requested.topicId())
                         .setErrorCode(error.code())
                         .setErrorMessage(message == null ? error.message() : message));
     }
 
     /// Exactly one of name and id.
-    private static boolean isWellFormed(DeleteTopicState asked) {
-        return (asked.name() == null) != asked.topicId().equals(Uuid.ZERO_UUID);
+    private static boolean isWellFormed(DeleteTopicState requested) {
+        return (requested.name() == null) != requested.topicId().equals(Uuid.ZERO_UUID);
     }
 
-    private static Object keyOf(DeleteTopicState asked) {
-        return asked.name() == null ? asked.topicId() : asked.name();
+    private static Object keyOf(DeleteTopicState requested) {
+        return requested.name() == null ? requested.topicId() : requested.name();
     }
 }

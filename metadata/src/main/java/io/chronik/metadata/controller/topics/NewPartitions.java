@@ -10,7 +10,7 @@ import java.util.Set;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 
-/// Where new partitions go: placed by us, or as a client says.
+/// Assigns the replicas of new partitions, either automatically or as the client specifies.
 final class NewPartitions {
     private static final String ALL_FENCED = " are fenced or in controlled shutdown.";
 
@@ -29,7 +29,7 @@ final class NewPartitions {
         return partitions;
     }
 
-    /// @throws InvalidReplicaAssignmentException when the client's choice is impossible
+    /// @throws InvalidReplicaAssignmentException if the client's assignment is invalid
     PartitionImage assigned(int partition, List<Integer> replicas, int replicationFactor) {
         if (replicas.isEmpty()) {
             throw new InvalidReplicaAssignmentException(

@@ -2,11 +2,11 @@ package io.chronik.metadata.controller.topics;
 
 import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 
-/// How many partitions whoever asks may still make and remove.
+/// A client's quota for creating and deleting partitions (KIP-599).
 @FunctionalInterface
 public interface PartitionMutationQuota {
     PartitionMutationQuota NONE = _ -> {};
 
-    /// @throws ThrottlingQuotaExceededException when he has to wait first; then nothing is counted
+    /// @throws ThrottlingQuotaExceededException if the client must wait first; nothing is charged then
     void take(int partitions);
 }

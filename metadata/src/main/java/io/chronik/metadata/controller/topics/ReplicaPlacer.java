@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 
-/// Spreads replicas over nodes and racks: leaders go round a ring of nodes in which the racks take turns; each
-/// partition's followers are the next nodes, first from racks that have no copy yet, and the distance between leader
-/// and follower changes with every round. The same seed and nodes always give the same places.
+/// Spreads replicas over nodes and racks. Leaders rotate through a ring of nodes in which the racks alternate. A
+/// partition's followers are the next nodes in the ring, preferably from racks without a replica yet, and their
+/// distance from the leader changes with each pass. The same seed and nodes always give the same placement.
 final class ReplicaPlacer {
     private final List<NodeImage> live;
-    /// Where replicas go when there are too few others: nodes that are fenced, stop or are drained.
+    /// The fallback when there are too few other nodes: those that are fenced, shutting down or draining.
     private final List<NodeImage> others;
     private final int start;
 
@@ -32,7 +32,7 @@ final class ReplicaPlacer {
         this.start = live.isEmpty() ? 0 : Math.floorMod(seed, live.size());
     }
 
-    /// Who is drained takes replicas only if everybody is.
+    /// Draining nodes get replicas only if all nodes are draining.
     private static List<NodeImage> takers(List<NodeImage> nodes) {
         List<NodeImage> takers = nodes.stream().filter(NodeImage::takesReplicas).toList();
         return takers.isEmpty() ? nodes.stream().filter(NodeImage::mayLead).toList() : takers;

@@ -2,13 +2,13 @@ package io.chronik.metadata.controller.topics;
 
 import org.apache.kafka.common.Uuid;
 
-/// The ids that one request gives to the topics it makes.
+/// Generates the ids of the topics that one request creates.
 @FunctionalInterface
 public interface TopicIds {
-    /// Another one each time.
+    /// Returns a new id on each call.
     Uuid next(String topic);
 
-    /// Whether this request, carried out before, made the topic of this name that has this id.
+    /// Whether an earlier attempt of this request created the topic with this name and id.
     default boolean gave(String topic, Uuid id) {
         return false;
     }

@@ -23,7 +23,7 @@ public final class ControllerHandlers {
 
     public Map<ApiKeys, ApiHandler> of(List<ControllerRequest<?, ?>> requests) {
         Map<ApiKeys, ApiHandler> handlers = new EnumMap<>(ApiKeys.class);
-        for (ControllerRequest<?, ?> what : requests) handlers.put(what.api(), handler(what));
+        for (ControllerRequest<?, ?> spec : requests) handlers.put(spec.api(), handler(spec));
         return handlers;
     }
 
@@ -38,13 +38,13 @@ public final class ControllerHandlers {
     }
 
     @SuppressWarnings("unchecked") // The API decides the type of the data.
-    private <Q extends ApiMessage, A extends ApiMessage> ApiHandler handler(ControllerRequest<Q, A> what) {
+    private <Q extends ApiMessage, A extends ApiMessage> ApiHandler handler(ControllerRequest<Q, A> spec) {
         return request -> {
             short version = request.header().apiVersion();
             AsyncResponses.reply(
                     request,
-                    metadata.submit(what, (Q) request.body().data()),
-                    answer -> what.response().of(answer, version));
+                    metadata.submit(spec, (Q) request.body().data()),
+                    answer -> spec.response().of(answer, version));
         };
     }
 }

@@ -28,30 +28,31 @@ public final class DescribeClusterHandler implements ApiHandler {
 
     @Override
     public void handle(ClientRequest request) {
-        DescribeClusterRequestData asked = ((DescribeClusterRequest) request.body()).data();
+        DescribeClusterRequestData requested = ((DescribeClusterRequest) request.body()).data();
         DescribeClusterResponseData data = new DescribeClusterResponseData();
-        if (asked.endpointType() == BROKERS) {
-            describe(request, asked, data);
+        if (requested.endpointType() == BROKERS) {
+            describe(request, requested, data);
         } else {
-            Errors error = asked.endpointType() == CONTROLLERS
+            Errors error = requested.endpointType() == CONTROLLERS
                     ? Errors.MISMATCHED_ENDPOINT_TYPE
                     : Errors.UNSUPPORTED_ENDPOINT_TYPE;
             data.setErrorCode(error.code())
                     .setErrorMessage(
-                            "This listener serves brokers (endpoint type 1), not type " + asked.endpointType());
+                            "This listener serves brokers (endpoint type 1), not type " + requested.endpointType());
         }
         request.reply(new DescribeClusterResponse(data));
     }
 
-    private void describe(ClientRequest request, DescribeClusterRequestData asked, DescribeClusterResponseData data) {
+    private void describe(
+            ClientRequest request, DescribeClusterRequestData requested, DescribeClusterResponseData data) {
         data.setClusterId(metadata.clusterId())
                 .setControllerId(metadata.controllerId())
                 .setClusterAuthorizedOperations(
-                        asked.includeClusterAuthorizedOperations()
+                        requested.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.CLUSTER
                                 : AuthorizedOperations.NOT_ASKED);
         for (NodeImage node : metadata.image().nodes().values()) {
-            if (node.fenced() && !asked.includeFencedBrokers()) continue;
+            if (node.fenced() && !requested.includeFencedBrokers()) continue;
             addresses
                     .endpointFor(node.id(), request.connection())
                     .ifPresent(endpoint -> data.brokers()

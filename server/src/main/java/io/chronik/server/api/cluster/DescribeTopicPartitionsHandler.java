@@ -36,14 +36,14 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
 
     @Override
     public void handle(ClientRequest request) {
-        DescribeTopicPartitionsRequestData asked = ((DescribeTopicPartitionsRequest) request.body()).data();
-        var cursor = asked.cursor();
-        if (cursor != null) check(cursor, asked.topics());
-        int limit = Math.max(1, Math.min(asked.responsePartitionLimit(), maxPartitions));
+        DescribeTopicPartitionsRequestData requested = ((DescribeTopicPartitionsRequest) request.body()).data();
+        var cursor = requested.cursor();
+        if (cursor != null) check(cursor, requested.topics());
+        int limit = Math.max(1, Math.min(requested.responsePartitionLimit(), maxPartitions));
         Page page = new Page(metadata.image(), limit);
-        for (String name : names(asked)) {
+        for (String name : names(requested)) {
             int first = cursor != null && cursor.topicName().equals(name) ? cursor.partitionIndex() : 0;
-            if (!page.add(name, first, !asked.topics().isEmpty())) break;
+            if (!page.add(name, first, !requested.topics().isEmpty())) break;
         }
         request.reply(new DescribeTopicPartitionsResponse(page.data));
     }
@@ -54,12 +54,12 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
             throw new InvalidRequestException("The cursor's topic is not one of the requested topics.");
     }
 
-    private SortedSet<String> names(DescribeTopicPartitionsRequestData asked) {
+    private SortedSet<String> names(DescribeTopicPartitionsRequestData requested) {
         TreeSet<String> names = new TreeSet<>();
-        if (asked.topics().isEmpty())
+        if (requested.topics().isEmpty())
             names.addAll(metadata.image().topicsByName().keySet());
-        else for (TopicRequest topic : asked.topics()) names.add(topic.name());
-        var cursor = asked.cursor();
+        else for (TopicRequest topic : requested.topics()) names.add(topic.name());
+        var cursor = requested.cursor();
         return cursor == null ? names : names.tailSet(cursor.topicName(), true);
     }
 
@@ -82,16 +82,16 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
                 if (askedByName) data.topics().add(unknown(name));
                 return true;
             }
-            DescribeTopicPartitionsResponseTopic answer = new DescribeTopicPartitionsResponseTopic()
+            DescribeTopicPartitionsResponseTopic result = new DescribeTopicPartitionsResponseTopic()
                     .setName(name)
                     .setTopicId(topic.id())
                     .setIsInternal(Topic.isInternal(name))
                     .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
-            data.topics().add(answer);
+            data.topics().add(result);
             int count = topic.partitions().size();
             int end = (int) Math.min(count, (long) firstPartition + left);
             for (int index = firstPartition; index < end; index++) {
-                answer.partitions().add(describe(index, topic.partitions().get(index)));
+                result.partitions().add(describe(index, topic.partitions().get(index)));
             }
             left -= Math.max(0, end - firstPartition);
             return end >= count || stopAt(name, end);

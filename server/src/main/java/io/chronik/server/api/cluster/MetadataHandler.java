@@ -45,28 +45,29 @@ public final class MetadataHandler implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         MetadataRequest body = (MetadataRequest) request.body();
-        RequestedTopics asked = RequestedTopics.of(body);
-        Set<String> toCreate = body.allowAutoTopicCreation() ? missing(asked) : Set.of();
+        RequestedTopics requested = RequestedTopics.of(body);
+        Set<String> toCreate = body.allowAutoTopicCreation() ? missing(requested) : Set.of();
         if (toCreate.isEmpty()) {
-            answer(request, describe(asked));
+            respond(request, describe(requested));
             return;
         }
         var _ = creation.createMissing(toCreate)
                 .exceptionally(_ -> Set.of())
-                .thenAccept(rejected -> request.guarded(() -> answer(request, describe(asked, rejected)))
+                .thenAccept(rejected -> request.guarded(() -> respond(request, describe(requested, rejected)))
                         .run());
     }
 
-    private List<MetadataResponseTopic> describe(RequestedTopics asked, Set<String> rejected) {
-        List<MetadataResponseTopic> topics = describe(asked);
+    private List<MetadataResponseTopic> describe(RequestedTopics requested, Set<String> rejected) {
+        List<MetadataResponseTopic> topics = describe(requested);
         for (MetadataResponseTopic topic : topics) {
             if (rejected.contains(topic.name())) topic.setErrorCode(Errors.POLICY_VIOLATION.code());
         }
         return topics;
     }
 
-    private Set<String> missing(RequestedTopics asked) {
-        if (!creation.automatic() || !(asked instanceof RequestedTopics.ByName(Set<String> wanted))) return Set.of();
+    private Set<String> missing(RequestedTopics requested) {
+        if (!creation.automatic() || !(requested instanceof RequestedTopics.ByName(Set<String> wanted)))
+            return Set.of();
         ClusterImage image = metadata.image();
         Set<String> names = new LinkedHashSet<>();
         for (String name : wanted) {
@@ -76,9 +77,9 @@ public final class MetadataHandler implements ApiHandler {
         return names;
     }
 
-    private List<MetadataResponseTopic> describe(RequestedTopics asked) {
+    private List<MetadataResponseTopic> describe(RequestedTopics requested) {
         ClusterImage image = metadata.image();
-        return switch (asked) {
+        return switch (requested) {
             case RequestedTopics.All() ->
                 image.topicsByName().values().stream().map(this::describe).toList();
             case RequestedTopics.ByName(Set<String> names) ->
@@ -142,13 +143,13 @@ public final class MetadataHandler implements ApiHandler {
                 .toList();
     }
 
-    private void answer(ClientRequest request, List<MetadataResponseTopic> topics) {
-        MetadataRequestData asked = ((MetadataRequest) request.body()).data();
+    private void respond(ClientRequest request, List<MetadataResponseTopic> topics) {
+        MetadataRequestData requested = ((MetadataRequest) request.body()).data();
         MetadataResponseData data = new MetadataResponseData()
                 .setClusterId(metadata.clusterId())
                 .setControllerId(metadata.controllerId())
                 .setClusterAuthorizedOperations(
-                        asked.includeClusterAuthorizedOperations()
+                        requested.includeClusterAuthorizedOperations()
                                 ? AuthorizedOperations.CLUSTER
                                 : AuthorizedOperations.NOT_ASKED);
         for (NodeImage node : metadata.image().nodes().values()) {
@@ -164,7 +165,7 @@ public final class MetadataHandler implements ApiHandler {
         }
         for (MetadataResponseTopic topic : topics) {
             boolean asksOperations =
-                    asked.includeTopicAuthorizedOperations() && topic.errorCode() != Errors.UNKNOWN_TOPIC_ID.code();
+                    requested.includeTopicAuthorizedOperations() && topic.errorCode() != Errors.UNKNOWN_TOPIC_ID.code();
             topic.setTopicAuthorizedOperations(
                     asksOperations ? AuthorizedOperations.TOPIC : AuthorizedOperations.NOT_ASKED);
             data.topics().add(topic);

@@ -1,3 +1,8 @@
+/// The handlers that describe the cluster from the metadata image (Metadata, DescribeCluster,
+/// DescribeTopicPartitions), and those that submit administrative requests to the controller. Relies on
+/// `server.controller`.
+///
+/// Start reading at [MetadataHandler], or at [ControllerHandlers] for requests that change metadata.
 @NullMarked
 package io.chronik.server.api.cluster;
 

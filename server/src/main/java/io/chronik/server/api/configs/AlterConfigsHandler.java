@@ -23,19 +23,19 @@ import org.apache.kafka.common.requests.ApiError;
 /// AlterConfigs and IncrementalAlterConfigs. Changes to this node's loggers (KIP-412) are applied here. All other
 /// changes are validated against this node's configuration and then submitted to the controller.
 final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> implements ApiHandler {
-    private final ControllerRequest<Q, A> what;
+    private final ControllerRequest<Q, A> spec;
     private final ConfigMessages<Q, A> messages;
     private final MetadataService metadata;
     private final DynamicConfigValidator check;
     private final int nodeId;
 
     AlterConfigsHandler(
-            ControllerRequest<Q, A> what,
+            ControllerRequest<Q, A> spec,
             ConfigMessages<Q, A> messages,
             MetadataService metadata,
             DynamicConfigValidator check,
             int nodeId) {
-        this.what = what;
+        this.spec = spec;
         this.messages = messages;
         this.metadata = metadata;
         this.check = check;
@@ -45,9 +45,9 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
     @Override
     @SuppressWarnings("unchecked") // The API decides the type of the data.
     public void handle(ClientRequest request) {
-        Q asked = (Q) request.body().data();
+        Q requested = (Q) request.body().data();
         ClusterImage image = metadata.image();
-        List<ResourceChanges> all = messages.changes(asked);
+        List<ResourceChanges> all = messages.changes(requested);
         Set<ConfigResource> repeated = ConfigMessages.repeated(all);
         List<Consumer<A>> answeredHere = new ArrayList<>();
         BitSet forController = new BitSet();
@@ -55,14 +55,14 @@ final class AlterConfigsHandler<Q extends ApiMessage, A extends ApiMessage> impl
         for (ResourceChanges wanted : all) {
             Optional<ApiError> answer = repeated.contains(wanted.resource())
                     ? ofRepeated(wanted)
-                    : answerHere(image, wanted, messages.validateOnly(asked));
+                    : answerHere(image, wanted, messages.validateOnly(requested));
             answer.ifPresent(error -> answeredHere.add(decided -> messages.add(decided, wanted, error)));
             forController.set(place++, answer.isEmpty());
         }
         short version = request.header().apiVersion();
-        AsyncResponses.reply(request, metadata.submit(what, messages.only(asked, forController)), decided -> {
+        AsyncResponses.reply(request, metadata.submit(spec, messages.only(requested, forController)), decided -> {
             answeredHere.forEach(told -> told.accept(decided));
-            return what.response().of(decided, version);
+            return spec.response().of(decided, version);
         });
     }
 

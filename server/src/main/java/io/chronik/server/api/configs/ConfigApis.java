@@ -34,7 +34,7 @@ public record ConfigApis(MetadataService metadata, NodeConfig config, GeneratedS
     }
 
     private <Q extends ApiMessage, A extends ApiMessage> ApiHandler alter(
-            ControllerRequest<Q, A> what, ConfigMessages<Q, A> messages, DynamicConfigValidator check) {
-        return new AlterConfigsHandler<>(what, messages, metadata, check, config.nodeId());
+            ControllerRequest<Q, A> spec, ConfigMessages<Q, A> messages, DynamicConfigValidator check) {
+        return new AlterConfigsHandler<>(spec, messages, metadata, check, config.nodeId());
     }
 }

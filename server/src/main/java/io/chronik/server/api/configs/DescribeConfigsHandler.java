@@ -53,18 +53,19 @@ final class DescribeConfigsHandler implements ApiHandler {
 
     @Override
     public void handle(ClientRequest request) {
-        workers.execute(request.guarded(() -> request.reply(answer(((DescribeConfigsRequest) request.body()).data()))));
+        workers.execute(
+                request.guarded(() -> request.reply(response(((DescribeConfigsRequest) request.body()).data()))));
     }
 
-    private DescribeConfigsResponse answer(DescribeConfigsRequestData asked) {
+    private DescribeConfigsResponse response(DescribeConfigsRequestData requested) {
         var image = metadata.image();
-        var effective = new EffectiveConfig(catalog, image, node.nodeId(), ofNode(asked));
+        var effective = new EffectiveConfig(catalog, image, node.nodeId(), ofNode(requested));
         var description = new ConfigDescription(
-                image, effective, node.nodeId(), asked.includeSynonyms(), asked.includeDocumentation());
+                image, effective, node.nodeId(), requested.includeSynonyms(), requested.includeDocumentation());
         DescribeConfigsResponseData data = new DescribeConfigsResponseData();
         Set<ConfigResource> seen = new HashSet<>();
         long settings = 0;
-        for (DescribeConfigsResource resource : asked.resources()) {
+        for (DescribeConfigsResource resource : requested.resources()) {
             DescribeConfigsResult result = settings < MAX_SETTINGS
                     ? describe(resource, description)
                     : failed(new InvalidRequestException("Too many configs for one response; request fewer resources"));
@@ -78,9 +79,9 @@ final class DescribeConfigsHandler implements ApiHandler {
     }
 
     /// The node's static settings, plus the generated ones.
-    private Map<String, String> ofNode(DescribeConfigsRequestData asked) {
+    private Map<String, String> ofNode(DescribeConfigsRequestData requested) {
         List<String> wanted = new ArrayList<>();
-        for (DescribeConfigsResource resource : asked.resources()) {
+        for (DescribeConfigsResource resource : requested.resources()) {
             if (resource.resourceType() == ConfigResource.Type.BROKER.id() && resource.configurationKeys() != null)
                 wanted.addAll(resource.configurationKeys());
         }
@@ -96,13 +97,13 @@ final class DescribeConfigsHandler implements ApiHandler {
         try {
             return new DescribeConfigsResult()
                     .setConfigs(description.of(type, resource.resourceName(), resource.configurationKeys()));
-        } catch (ApiException refused) {
-            return failed(refused);
+        } catch (ApiException rejected) {
+            return failed(rejected);
         }
     }
 
-    private static DescribeConfigsResult failed(ApiException refused) {
-        ApiError error = ApiError.fromThrowable(refused);
+    private static DescribeConfigsResult failed(ApiException rejected) {
+        ApiError error = ApiError.fromThrowable(rejected);
         return new DescribeConfigsResult().setErrorCode(error.error().code()).setErrorMessage(error.message());
     }
 }

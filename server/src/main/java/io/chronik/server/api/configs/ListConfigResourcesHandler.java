@@ -32,13 +32,13 @@ final class ListConfigResourcesHandler implements ApiHandler {
 
     @Override
     public void handle(ClientRequest request) {
-        ListConfigResourcesRequest asked = (ListConfigResourcesRequest) request.body();
-        request.reply(new ListConfigResourcesResponse(answer(asked)));
+        ListConfigResourcesRequest requested = (ListConfigResourcesRequest) request.body();
+        request.reply(new ListConfigResourcesResponse(response(requested)));
     }
 
-    private ListConfigResourcesResponseData answer(ListConfigResourcesRequest asked) {
+    private ListConfigResourcesResponseData response(ListConfigResourcesRequest requested) {
         ListConfigResourcesResponseData data = new ListConfigResourcesResponseData();
-        List<ConfigResource.Type> types = types(asked);
+        List<ConfigResource.Type> types = types(requested);
         if (!ALL.containsAll(types)) return data.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
         ClusterImage image = metadata.image();
         for (ConfigResource.Type type : ALL) {
@@ -52,10 +52,10 @@ final class ListConfigResourcesHandler implements ApiHandler {
         return data;
     }
 
-    private static List<ConfigResource.Type> types(ListConfigResourcesRequest asked) {
-        if (asked.version() == 0) return List.of(ConfigResource.Type.CLIENT_METRICS);
-        if (asked.data().resourceTypes().isEmpty()) return ALL;
-        return asked.data().resourceTypes().stream()
+    private static List<ConfigResource.Type> types(ListConfigResourcesRequest requested) {
+        if (requested.version() == 0) return List.of(ConfigResource.Type.CLIENT_METRICS);
+        if (requested.data().resourceTypes().isEmpty()) return ALL;
+        return requested.data().resourceTypes().stream()
                 .distinct()
                 .map(ConfigResource.Type::forId)
                 .toList();

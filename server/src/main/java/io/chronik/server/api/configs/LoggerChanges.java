@@ -25,8 +25,8 @@ final class LoggerChanges {
             changes.forEach(LoggerChanges::check);
             if (!validateOnly) changes.forEach(LoggerChanges::apply);
             return ApiError.NONE;
-        } catch (ApiException refused) {
-            return ApiError.fromThrowable(refused);
+        } catch (ApiException rejected) {
+            return ApiError.fromThrowable(rejected);
         }
     }
 

@@ -48,19 +48,19 @@ public final class RaftHandler implements ApiHandler {
                         request.connection().listener(),
                         request.header().apiVersion(),
                         request.body().data())
-                .whenComplete((answer, failure) -> reply(request, answer, failure));
+                .whenComplete((response, failure) -> reply(request, response, failure));
     }
 
     /// On failure it closes the connection instead of sending an error, so that the peer looks for another leader
     /// immediately.
-    private static void reply(ClientRequest request, @Nullable ApiMessage answer, @Nullable Throwable failure) {
-        if (answer != null)
-            request.guarded(() -> request.reply(response(answer))).run();
+    private static void reply(ClientRequest request, @Nullable ApiMessage response, @Nullable Throwable failure) {
+        if (response != null)
+            request.guarded(() -> request.reply(response(response))).run();
         else request.close("the metadata quorum did not respond: " + failure);
     }
 
-    private static AbstractResponse response(ApiMessage answer) {
-        return switch (answer) {
+    private static AbstractResponse response(ApiMessage response) {
+        return switch (response) {
             case FetchResponseData fetch -> FetchResponse.of(fetch);
             case FetchSnapshotResponseData fetch -> new FetchSnapshotResponse(fetch);
             case VoteResponseData vote -> new VoteResponse(vote);
@@ -68,7 +68,7 @@ public final class RaftHandler implements ApiHandler {
             case EndQuorumEpochResponseData end -> new EndQuorumEpochResponse(end);
             case UpdateRaftVoterResponseData update -> new UpdateRaftVoterResponse(update);
             case DescribeQuorumResponseData describe -> new DescribeQuorumResponse(describe);
-            default -> throw new IllegalArgumentException("not a Raft response: " + answer.getClass());
+            default -> throw new IllegalArgumentException("not a Raft response: " + response.getClass());
         };
     }
 }

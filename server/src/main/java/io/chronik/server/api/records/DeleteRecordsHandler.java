@@ -45,15 +45,15 @@ public final class DeleteRecordsHandler implements ApiHandler {
         DeleteRecordsRequest body = (DeleteRecordsRequest) request.body();
         DeleteRecordsResponseData data = new DeleteRecordsResponseData();
         List<CompletableFuture<Void>> pending = new ArrayList<>();
-        Map<String, Map<Integer, DeleteRecordsPartition>> asked = new LinkedHashMap<>();
+        Map<String, Map<Integer, DeleteRecordsPartition>> requested = new LinkedHashMap<>();
         for (DeleteRecordsTopic topic : body.data().topics()) {
             Map<Integer, DeleteRecordsPartition> partitions =
-                    asked.computeIfAbsent(topic.name(), _ -> new LinkedHashMap<>());
+                    requested.computeIfAbsent(topic.name(), _ -> new LinkedHashMap<>());
             // For a repeated partition the last entry wins, because each deletion costs an fsync.
             for (DeleteRecordsPartition partition : topic.partitions())
                 partitions.put(partition.partitionIndex(), partition);
         }
-        asked.forEach((name, partitions) -> {
+        requested.forEach((name, partitions) -> {
             DeleteRecordsTopicResult result = new DeleteRecordsTopicResult().setName(name);
             data.topics().add(result);
             for (DeleteRecordsPartition partition : partitions.values()) {
@@ -68,9 +68,9 @@ public final class DeleteRecordsHandler implements ApiHandler {
     }
 
     private CompletableFuture<Void> delete(
-            String topic, DeleteRecordsPartition asked, int timeoutMs, DeleteRecordsPartitionResult slot) {
+            String topic, DeleteRecordsPartition requested, int timeoutMs, DeleteRecordsPartitionResult slot) {
         if (Topic.isInternal(topic)) return failed(slot, Errors.INVALID_TOPIC_EXCEPTION);
-        return switch (lookup.find(topic, Uuid.ZERO_UUID, asked.partitionIndex())) {
+        return switch (lookup.find(topic, Uuid.ZERO_UUID, requested.partitionIndex())) {
             case PartitionLookup.Found.Missing(Errors error) -> failed(slot, error);
             case PartitionLookup.Found.Local(Partition replica) -> {
                 LogSettings effective = settings.logSettings(lookup.image(), topic);
@@ -79,7 +79,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
                 if (compactedOnly) yield failed(slot, Errors.POLICY_VIOLATION);
                 CompletableFuture<Void> done = new CompletableFuture<>();
                 workers.execute(() -> replica.lane().execute(() -> {
-                    switch (replica.deleteRecordsBefore(asked.offset())) {
+                    switch (replica.deleteRecordsBefore(requested.offset())) {
                         case Partition.DeleteRecordsResult.Deleted(long startOffset) ->
                             new PendingDeletion(replica, startOffset, slot, done).start(timeoutMs);
                         case Partition.DeleteRecordsResult result -> {

@@ -38,25 +38,25 @@ public final class DescribeLogDirsHandler implements ApiHandler {
 
     @Override
     public void handle(ClientRequest request) {
-        workers.execute(request.guarded(() -> answer(request))); // Asks the file system for its free space.
+        workers.execute(request.guarded(() -> respond(request))); // Asks the file system for its free space.
     }
 
-    private void answer(ClientRequest request) {
-        DescribeLogDirsRequestData asked = ((DescribeLogDirsRequest) request.body()).data();
+    private void respond(ClientRequest request) {
+        DescribeLogDirsRequestData requested = ((DescribeLogDirsRequest) request.body()).data();
         LogStore.Usage usage = store.usage();
         DescribeLogDirsResult result = new DescribeLogDirsResult()
                 .setLogDir(directory.toString())
                 .setTotalBytes(usage.totalBytes())
                 .setUsableBytes(usage.usableBytes())
-                .setTopics(new ArrayList<>(topics(asked).values()));
+                .setTopics(new ArrayList<>(topics(requested).values()));
         DescribeLogDirsResponseData data = new DescribeLogDirsResponseData();
         data.results().add(result);
         request.reply(new DescribeLogDirsResponse(data));
     }
 
-    private Map<String, DescribeLogDirsTopic> topics(DescribeLogDirsRequestData asked) {
-        Set<TopicPartition> wanted = wanted(asked);
-        boolean all = asked.topics() == null;
+    private Map<String, DescribeLogDirsTopic> topics(DescribeLogDirsRequestData requested) {
+        Set<TopicPartition> wanted = wanted(requested);
+        boolean all = requested.topics() == null;
         Map<String, DescribeLogDirsTopic> topics = new TreeMap<>();
         for (Partition partition : registry.all()) {
             TopicPartition id = partition.id().topicPartition();
@@ -72,10 +72,10 @@ public final class DescribeLogDirsHandler implements ApiHandler {
         return topics;
     }
 
-    private static Set<TopicPartition> wanted(DescribeLogDirsRequestData asked) {
+    private static Set<TopicPartition> wanted(DescribeLogDirsRequestData requested) {
         Set<TopicPartition> wanted = new HashSet<>();
-        if (asked.topics() == null) return wanted;
-        for (DescribableLogDirTopic topic : asked.topics()) {
+        if (requested.topics() == null) return wanted;
+        for (DescribableLogDirTopic topic : requested.topics()) {
             for (int partition : topic.partitions()) wanted.add(new TopicPartition(topic.topic(), partition));
         }
         return wanted;

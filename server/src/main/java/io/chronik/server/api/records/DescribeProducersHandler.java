@@ -35,28 +35,28 @@ public final class DescribeProducersHandler implements ApiHandler {
         Set<TopicPartition> described = new HashSet<>();
         for (TopicRequest topic :
                 ((DescribeProducersRequest) request.body()).data().topics()) {
-            TopicResponse answer = new TopicResponse().setName(topic.name());
+            TopicResponse result = new TopicResponse().setName(topic.name());
             for (int partition : topic.partitionIndexes()) {
                 // Describe each partition once, or a short request could ask for all producers a million times.
                 if (described.add(new TopicPartition(topic.name(), partition)))
-                    answer.partitions().add(describe(topic.name(), partition));
+                    result.partitions().add(describe(topic.name(), partition));
             }
-            data.topics().add(answer);
+            data.topics().add(result);
         }
         request.reply(new DescribeProducersResponse(data));
     }
 
     private PartitionResponse describe(String topic, int partition) {
-        PartitionResponse answer = new PartitionResponse().setPartitionIndex(partition);
-        if (!Topic.isValid(topic)) return failed(answer, Errors.INVALID_TOPIC_EXCEPTION);
+        PartitionResponse result = new PartitionResponse().setPartitionIndex(partition);
+        if (!Topic.isValid(topic)) return failed(result, Errors.INVALID_TOPIC_EXCEPTION);
         return switch (lookup.find(topic, Uuid.ZERO_UUID, partition)) {
             case PartitionLookup.Found.Missing(Errors error) ->
-                lookup.image().topic(topic).isPresent() ? answer.setErrorCode(error.code()) : failed(answer, error);
+                lookup.image().topic(topic).isPresent() ? result.setErrorCode(error.code()) : failed(result, error);
             case PartitionLookup.Found.Local(Partition replica) -> {
                 if (replica.view().role() == PartitionView.Role.IDLE)
-                    yield answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+                    yield result.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
                 for (ActiveProducer producer : replica.view().log().producers()) {
-                    answer.activeProducers()
+                    result.activeProducers()
                             .add(new ProducerState()
                                     .setProducerId(producer.producerId())
                                     .setProducerEpoch(producer.producerEpoch())
@@ -65,12 +65,12 @@ public final class DescribeProducersHandler implements ApiHandler {
                                     .setCoordinatorEpoch(producer.coordinatorEpoch())
                                     .setCurrentTxnStartOffset(producer.transactionStart()));
                 }
-                yield answer;
+                yield result;
             }
         };
     }
 
-    private static PartitionResponse failed(PartitionResponse answer, Errors error) {
-        return answer.setErrorCode(error.code()).setErrorMessage(error.message());
+    private static PartitionResponse failed(PartitionResponse result, Errors error) {
+        return result.setErrorCode(error.code()).setErrorMessage(error.message());
     }
 }

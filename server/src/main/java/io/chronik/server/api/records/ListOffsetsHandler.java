@@ -49,11 +49,11 @@ public final class ListOffsetsHandler implements ApiHandler {
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(partition ->
                         partition.timestamp() >= 0 || partition.timestamp() == ListOffsetsRequest.MAX_TIMESTAMP);
-        if (readsRecords) workers.execute(request.guarded(() -> answer(request, body)));
-        else answer(request, body);
+        if (readsRecords) workers.execute(request.guarded(() -> respond(request, body)));
+        else respond(request, body);
     }
 
-    private void answer(ClientRequest request, ListOffsetsRequest body) {
+    private void respond(ClientRequest request, ListOffsetsRequest body) {
         short version = request.header().apiVersion();
         IsolationLevel isolation = body.isolationLevel();
         Set<TopicPartition> duplicates = duplicates(body);
@@ -91,19 +91,19 @@ public final class ListOffsetsHandler implements ApiHandler {
     }
 
     private ListOffsetsPartitionResponse offset(
-            String topic, ListOffsetsPartition asked, IsolationLevel isolation, short version) {
-        if (version < firstVersionWith(asked.timestamp())) return failed(asked, Errors.UNSUPPORTED_VERSION);
-        return switch (lookup.find(topic, Uuid.ZERO_UUID, asked.partitionIndex())) {
-            case PartitionLookup.Found.Missing(Errors error) -> failed(asked, error);
+            String topic, ListOffsetsPartition requested, IsolationLevel isolation, short version) {
+        if (version < firstVersionWith(requested.timestamp())) return failed(requested, Errors.UNSUPPORTED_VERSION);
+        return switch (lookup.find(topic, Uuid.ZERO_UUID, requested.partitionIndex())) {
+            case PartitionLookup.Found.Missing(Errors error) -> failed(requested, error);
             case PartitionLookup.Found.Local(Partition replica) -> {
                 PartitionView view = replica.view();
-                if (!view.leading()) yield failed(asked, Errors.NOT_LEADER_OR_FOLLOWER);
-                Errors stale = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), view.leaderEpoch());
-                if (stale != Errors.NONE) yield failed(asked, stale);
+                if (!view.leading()) yield failed(requested, Errors.NOT_LEADER_OR_FOLLOWER);
+                Errors stale = PartitionLookup.checkEpoch(requested.currentLeaderEpoch(), view.leaderEpoch());
+                if (stale != Errors.NONE) yield failed(requested, stale);
                 try {
-                    yield offset(asked, view, isolation, version);
+                    yield offset(requested, view, isolation, version);
                 } catch (LogDamaged | LogFailure failure) {
-                    yield failed(asked, ErrorMapping.of(failure));
+                    yield failed(requested, ErrorMapping.of(failure));
                 }
             }
         };
@@ -120,55 +120,57 @@ public final class ListOffsetsHandler implements ApiHandler {
     }
 
     private static ListOffsetsPartitionResponse offset(
-            ListOffsetsPartition asked, PartitionView view, IsolationLevel isolation, short version) {
+            ListOffsetsPartition requested, PartitionView view, IsolationLevel isolation, short version) {
         LogView log = view.log();
         long end = isolation == IsolationLevel.READ_COMMITTED ? view.lastStableOffset() : view.highWatermark();
-        long timestamp = asked.timestamp();
+        long timestamp = requested.timestamp();
         // Until its high watermark reaches the log end offset at its election, a new leader does not know which
         // offsets the previous leader has reported. Offsets must never go backwards.
         Errors notYet =
                 version >= FIRST_VERSION_WITH_NOT_AVAILABLE ? Errors.OFFSET_NOT_AVAILABLE : Errors.LEADER_NOT_AVAILABLE;
         if (timestamp == ListOffsetsRequest.LATEST_TIMESTAMP) {
-            return view.servesLatest() ? at(asked, end, view.leaderEpoch()) : failed(asked, notYet);
+            return view.servesLatest() ? at(requested, end, view.leaderEpoch()) : failed(requested, notYet);
         }
-        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) return atStart(asked, view);
+        if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) return atStart(requested, view);
         if (timestamp == ListOffsetsRequest.MAX_TIMESTAMP) {
-            return view.servesLatest() ? found(asked, log.maxTimestamp(end).orElse(null)) : failed(asked, notYet);
+            return view.servesLatest()
+                    ? found(requested, log.maxTimestamp(end).orElse(null))
+                    : failed(requested, notYet);
         }
-        if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) return atStart(asked, view);
-        if (timestamp < 0) return found(asked, null); // There is no tiered storage.
+        if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP) return atStart(requested, view);
+        if (timestamp < 0) return found(requested, null); // There is no tiered storage.
         Optional<TimestampAndOffset> found = log.firstAtOrAfter(timestamp, end);
-        if (found.isEmpty() && !view.servesLatest()) return failed(asked, notYet);
-        return found(asked, found.orElse(null));
+        if (found.isEmpty() && !view.servesLatest()) return failed(requested, notYet);
+        return found(requested, found.orElse(null));
     }
 
     /// In an empty log, the next record will have the current leader epoch.
-    private static ListOffsetsPartitionResponse atStart(ListOffsetsPartition asked, PartitionView view) {
+    private static ListOffsetsPartitionResponse atStart(ListOffsetsPartition requested, PartitionView view) {
         long start = view.log().startOffset();
-        return at(asked, start, view.log().epochAt(start).orElse(view.leaderEpoch()));
+        return at(requested, start, view.log().epochAt(start).orElse(view.leaderEpoch()));
     }
 
-    private static ListOffsetsPartitionResponse at(ListOffsetsPartition asked, long offset, int epoch) {
+    private static ListOffsetsPartitionResponse at(ListOffsetsPartition requested, long offset, int epoch) {
         return new ListOffsetsPartitionResponse()
-                .setPartitionIndex(asked.partitionIndex())
+                .setPartitionIndex(requested.partitionIndex())
                 .setTimestamp(ListOffsetsResponse.UNKNOWN_TIMESTAMP)
                 .setOffset(offset)
                 .setLeaderEpoch(epoch);
     }
 
     private static ListOffsetsPartitionResponse found(
-            ListOffsetsPartition asked, @org.jspecify.annotations.Nullable TimestampAndOffset found) {
+            ListOffsetsPartition requested, @org.jspecify.annotations.Nullable TimestampAndOffset found) {
         ListOffsetsPartitionResponse response =
-                new ListOffsetsPartitionResponse().setPartitionIndex(asked.partitionIndex());
+                new ListOffsetsPartitionResponse().setPartitionIndex(requested.partitionIndex());
         if (found == null) return response;
         return response.setTimestamp(found.timestampMs())
                 .setOffset(found.offset())
                 .setLeaderEpoch(found.leaderEpoch());
     }
 
-    private static ListOffsetsPartitionResponse failed(ListOffsetsPartition asked, Errors error) {
+    private static ListOffsetsPartitionResponse failed(ListOffsetsPartition requested, Errors error) {
         return new ListOffsetsPartitionResponse()
-                .setPartitionIndex(asked.partitionIndex())
+                .setPartitionIndex(requested.partitionIndex())
                 .setErrorCode(error.code());
     }
 }

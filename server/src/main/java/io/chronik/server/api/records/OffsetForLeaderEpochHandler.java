@@ -37,17 +37,17 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler {
         request.reply(new OffsetsForLeaderEpochResponse(data));
     }
 
-    private EpochEndOffset endOf(String topic, OffsetForLeaderPartition asked) {
-        EpochEndOffset answer = new EpochEndOffset().setPartition(asked.partition());
-        return switch (lookup.find(topic, Uuid.ZERO_UUID, asked.partition())) {
-            case PartitionLookup.Found.Missing(Errors error) -> answer.setErrorCode(error.code());
+    private EpochEndOffset endOf(String topic, OffsetForLeaderPartition requested) {
+        EpochEndOffset result = new EpochEndOffset().setPartition(requested.partition());
+        return switch (lookup.find(topic, Uuid.ZERO_UUID, requested.partition())) {
+            case PartitionLookup.Found.Missing(Errors error) -> result.setErrorCode(error.code());
             case PartitionLookup.Found.Local(Partition replica) -> {
                 PartitionView view = replica.view();
-                if (!view.leading()) yield answer.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
-                Errors stale = PartitionLookup.checkEpoch(asked.currentLeaderEpoch(), view.leaderEpoch());
-                if (stale != Errors.NONE) yield answer.setErrorCode(stale.code());
-                EpochEnd end = view.log().endOf(asked.leaderEpoch());
-                yield answer.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
+                if (!view.leading()) yield result.setErrorCode(Errors.NOT_LEADER_OR_FOLLOWER.code());
+                Errors stale = PartitionLookup.checkEpoch(requested.currentLeaderEpoch(), view.leaderEpoch());
+                if (stale != Errors.NONE) yield result.setErrorCode(stale.code());
+                EpochEnd end = view.log().endOf(requested.leaderEpoch());
+                yield result.setLeaderEpoch(end.epoch()).setEndOffset(end.endOffset());
             }
         };
     }

@@ -145,13 +145,13 @@ public final class ProduceHandler implements ApiHandler {
                 }
             }
             missing.set(0);
-            answer();
+            respond();
         }
 
         /// `writers` is empty if no batch is transactional.
         void appendAll(Set<TransactionVerifier.Writer> writers) {
             if (missing.get() == 0) {
-                answer();
+                respond();
                 return;
             }
             int topicIndex = 0;
@@ -302,10 +302,10 @@ public final class ProduceHandler implements ApiHandler {
         }
 
         private void onFilled() {
-            if (missing.decrementAndGet() == 0) answer();
+            if (missing.decrementAndGet() == 0) respond();
         }
 
-        private void answer() {
+        private void respond() {
             if (acks != Acks.NONE) {
                 guarded(() -> response = response());
                 RuntimeException why = failure;

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Translates the variables by which Bitnami's image secures a broker into Kafka's settings, where those are not set.
-/// Ignoring them would serve clients without a certificate, or nobody at all.
+/// Translates the security variables of Bitnami's image into Kafka's settings, where those are not set. Ignoring
+/// the variables would either admit clients without a certificate or admit nobody.
 ///
-/// @param settings all that were set, by name; changed in place
+/// @param settings all settings that were set, by name; changed in place
 record BitnamiSettings(Map<String, RawSetting> settings, List<String> notices) {
     private static final Pattern CLIENT_AUTH = Pattern.compile("KAFKA_TLS_(?:(\\w+)_)?CLIENT_AUTH");
     private static final String USERS = "client.users";

@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// `--cluster` says where every node is, so it says where this one listens too.
+/// Derives this node's internal listener from its entry in `--cluster`.
 final class ClusterFlag {
     private static final String INTERNAL = "chronik.internal.listener";
 
     private ClusterFlag() {}
 
-    /// The internal address of this node as `--cluster` has it, when nothing else says where that is. `before` are the
-    /// settings of weaker places. Whether the list makes sense is checked with the other settings.
+    /// This node's address in `--cluster`, unless another setting configures the internal listener. `before` are
+    /// the settings from lower-priority sources. The list itself is validated later.
     static Optional<HostPort> ownAddress(StartFlags flags, Map<String, RawSetting> before) {
         if (flags.cluster() == null || flags.internal() != null || before.containsKey(INTERNAL))
             return Optional.empty();
@@ -26,7 +26,7 @@ final class ClusterFlag {
                 .filter(element -> element.startsWith(id + "@"))
                 .findFirst()
                 .flatMap(element -> HostPort.parse(element.substring(id.length() + 1)))
-                // What others connect to is the port with the offset, and it is added to what is set.
+                // The list has the port including the offset, which is added to the setting again later.
                 .filter(address -> address.port() - offset > 0)
                 .map(address -> new HostPort(address.host(), address.port() - offset));
     }
@@ -45,7 +45,7 @@ final class ClusterFlag {
         return setting == null ? otherwise : setting.value().strip();
     }
 
-    /// 0 for what is no number: the check of the setting says so.
+    /// Returns 0 for text that is not a number. Validating the setting reports that.
     private static int number(String text) {
         return text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
     }

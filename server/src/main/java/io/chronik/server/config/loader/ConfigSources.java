@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Gathers what was set at all places, each setting with the place that won. A part that can not be read is a problem,
-/// and the rest is gathered all the same.
+/// Merges the settings of all sources, and remembers which source each value came from. A part that cannot be read
+/// is reported as a problem, and the rest is still merged.
 final class ConfigSources {
     private final KafkaConfigCatalog catalog;
     private final List<String> problems;
@@ -38,7 +38,7 @@ final class ConfigSources {
         }
         String name = SettingValidator.keptName(setting.name());
         merged.put(name, new RawSetting(name, setting.value(), setting.origin()));
-        // Two names of one thing: the later place wins, whichever name it uses.
+        // Two names for one setting: the later source wins, whichever name it uses.
         if (name.equals("node.id")) merged.remove("broker.id");
         if (name.equals("broker.id")) merged.remove("node.id");
     }
@@ -47,7 +47,7 @@ final class ConfigSources {
         return setting.name().equals("broker.id") && setting.value().strip().equals("-1");
     }
 
-    /// Without the file, rules would speak of settings that are in it: so nothing else is said then.
+    /// An unreadable file is reported alone, because other checks would complain about settings that are in it.
     void readFile(Path file) {
         try {
             PropertiesFile read = PropertiesFile.read(file);
@@ -117,7 +117,7 @@ final class ConfigSources {
         settings.forEach(this::put);
     }
 
-    /// `--listen` is about clients: listeners for controllers that were set elsewhere stay.
+    /// `--listen` replaces only the client listeners. Controller listeners from other sources are kept.
     private String listenOn(String address) {
         if (HostPort.parse(address).isEmpty()) {
             problems.add("--listen " + address + " is not HOST:PORT, as in --listen 127.0.0.1:9092");

@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Follows the rules about several settings, one after the other, and gathers what they find, so that one start tells
-/// everything. Names where the settings in question stand.
+/// Runs the checks that span several settings and collects their problems, so that one failed start reports all of
+/// them. Each problem is annotated with the sources of the settings that it mentions.
 final class CrossSettingChecks {
     private static final Pattern NAME = Pattern.compile("[a-z]+(\\.[a-z0-9]+)+|listeners?");
 
@@ -23,30 +23,31 @@ final class CrossSettingChecks {
     private final Map<String, RawSetting> settings;
     private final UnaryOperator<String> redact;
 
-    /// `problems` are known already; `settings` are all that were set, by name; `redact` takes the values of config
-    /// providers out of a message.
+    /// `problems` are those found so far, and `settings` all that were set, by name. `redact` removes the values of
+    /// config providers from a message.
     CrossSettingChecks(List<String> problems, Map<String, RawSetting> settings, UnaryOperator<String> redact) {
         this.redact = redact;
         this.problems = new LinkedHashSet<>(problems);
         this.settings = settings;
     }
 
-    /// What `rule` makes, which adds its problems to the list that it is given; null when it can't, or has a problem.
-    <T> @Nullable T follow(Function<List<String>, @Nullable T> rule) {
+    /// Runs `check`, which adds its problems to the list that it is given. Returns its result, or null if it found a
+    /// problem or was aborted.
+    <T> @Nullable T run(Function<List<String>, @Nullable T> check) {
         List<String> found = new ArrayList<>();
         @Nullable T made = null;
         try {
-            made = rule.apply(found);
+            made = check.apply(found);
         } catch (ConfigProblem problem) {
             found = new ArrayList<>(problem.lines());
         } catch (InvalidSettingRead alreadyKnown) {
-            // What the rule has found so far does not depend on it.
+            // The problems found so far do not depend on the rejected setting.
         }
-        found.forEach(problem -> problems.add(redact.apply(problem) + places(problem)));
+        found.forEach(problem -> problems.add(redact.apply(problem) + origins(problem)));
         return found.isEmpty() ? made : null;
     }
 
-    /// Also for settings that are ignored.
+    /// Includes ignored settings.
     boolean isSet(String name) {
         RawSetting setting = settings.get(name);
         return setting != null && !setting.value().isBlank();
@@ -56,14 +57,14 @@ final class CrossSettingChecks {
         if (!problems.isEmpty()) throw new ConfigProblem(List.copyOf(problems));
     }
 
-    /// Where the settings that `problem` names were set.
-    private String places(String problem) {
-        Set<String> places = new TreeSet<>();
+    /// The sources of the settings that `problem` mentions.
+    private String origins(String problem) {
+        Set<String> origins = new TreeSet<>();
         Matcher names = NAME.matcher(problem);
         while (names.find()) {
             RawSetting setting = settings.get(names.group().equals("listener") ? "listeners" : names.group());
-            if (setting != null) places.add(setting.origin());
+            if (setting != null) origins.add(setting.origin());
         }
-        return places.isEmpty() ? "" : " (" + String.join("; ", places) + ")";
+        return origins.isEmpty() ? "" : " (" + String.join("; ", origins) + ")";
     }
 }

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// Settings from `KAFKA_*` and `KAFKA_CFG_*` variables, as container images of Kafka have them: `.` is written `_`, `_`
-/// is `__` and `-` is `___`. Variables that start programs, or that Kubernetes makes for a service called kafka, are
-/// not settings. `others` are variables that applications have for their Kafka clients, and what nobody knows.
+/// The settings in `KAFKA_*` and `KAFKA_CFG_*` variables, encoded as in Kafka's container images: `_` stands for
+/// `.`, `__` for `_`, and `___` for `-`. Variables for launch scripts, and those that Kubernetes creates for a
+/// service named kafka, are skipped.
+///
+/// @param others unknown variables, and those that applications use for their Kafka clients
 record EnvironmentSettings(List<RawSetting> settings, List<String> others) {
     private static final String PREFIX = "KAFKA_";
     private static final String BITNAMI_PREFIX = "KAFKA_CFG_";
@@ -32,7 +34,7 @@ record EnvironmentSettings(List<RawSetting> settings, List<String> others) {
     static EnvironmentSettings of(Map<String, String> environment, KafkaConfigCatalog catalog) {
         List<RawSetting> settings = new ArrayList<>();
         List<String> others = new ArrayList<>();
-        // Sorted, so that what wins when two variables mean the same does not depend on the JVM.
+        // Sorted, so that the winner among equivalent variables is deterministic.
         new TreeMap<>(environment).forEach((variable, value) -> {
             String other = OTHER_NAMES.get(variable);
             if (other != null) settings.add(new RawSetting(other, value, variable));

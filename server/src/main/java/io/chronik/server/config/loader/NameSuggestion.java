@@ -4,16 +4,16 @@ import io.chronik.base.EditDistance;
 import java.util.Collection;
 import java.util.Optional;
 
-/// Finds the name that was probably meant.
+/// Suggests the name that a misspelt one probably stands for.
 public final class NameSuggestion {
     private NameSuggestion() {}
 
-    /// The closest of `names`, when it is close enough to be a slip: a third of the letters may differ.
+    /// The closest of `names`, if at most a third of the letters differ.
     public static Optional<String> closest(String written, Collection<String> names) {
         return closest(written, names, Math.max(2, written.length() / 3));
     }
 
-    /// The closest of `names` at which at most `most` letters differ.
+    /// The closest of `names` within the edit distance `most`.
     public static Optional<String> closest(String written, Collection<String> names, int most) {
         int least = most + 1;
         String closest = null;
@@ -28,8 +28,8 @@ public final class NameSuggestion {
         return Optional.ofNullable(closest);
     }
 
-    /// Whether `written` can hardly be anything but `name` with a slip: word for word the same, but for a letter or two
-    /// in a long one. Short words that differ are other words: `broker.ip` is not `broker.id`.
+    /// Whether `written` is almost certainly a typo of `name`: the same words, except for a letter or two in long
+    /// ones. Short words must match, so `broker.ip` is not a typo of `broker.id`.
     public static boolean isSlip(String written, String name) {
         String[] writtenWords = written.split("\\.", -1);
         String[] words = name.split("\\.", -1);

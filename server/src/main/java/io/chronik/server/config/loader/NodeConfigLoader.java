@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Puts a [NodeConfig] together, later places winning: defaults, server.properties, `KAFKA_*` variables, `--set`,
-/// flags. Reads that file and those that its placeholders name, and changes nothing. Every problem found is
-/// reported at once, as [ConfigProblem].
+/// Builds a [NodeConfig] from these sources, where later ones override earlier ones: defaults, server.properties,
+/// `KAFKA_*` variables, `--set`, flags. It reads that file and those that placeholders refer to, and writes
+/// nothing. All problems are reported together in one [ConfigProblem].
 public final class NodeConfigLoader {
     private static final String UNKNOWN = "config.unknown";
 
@@ -52,16 +52,16 @@ public final class NodeConfigLoader {
     public NodeConfig load(@Nullable Path file, Map<String, String> environment, List<String> sets, StartFlags flags) {
         List<String> problems = new ArrayList<>();
         List<String> notices = new ArrayList<>();
-        ConfigSources places = new ConfigSources(catalog, problems, notices);
-        if (file != null) places.readFile(file);
-        places.readEnvironment(environment);
-        places.readSets(sets);
-        places.readFlags(flags);
-        new ImpliedSettings(places.merged(), notices).addAll(environment, catalog);
-        new BitnamiSettings(places.merged(), notices).translate(problems);
+        ConfigSources sources = new ConfigSources(catalog, problems, notices);
+        if (file != null) sources.readFile(file);
+        sources.readEnvironment(environment);
+        sources.readSets(sets);
+        sources.readFlags(flags);
+        new ImpliedSettings(sources.merged(), notices).addAll(environment, catalog);
+        new BitnamiSettings(sources.merged(), notices).translate(problems);
 
-        RawSetting unknown = places.merged().get(UNKNOWN);
-        ConfigProviders providers = new ConfigProviders(values(places.merged()), environment);
+        RawSetting unknown = sources.merged().get(UNKNOWN);
+        ConfigProviders providers = new ConfigProviders(values(sources.merged()), environment);
         problems.addAll(providers.problems());
         notices.addAll(providers.notices());
         SettingValidator check = new SettingValidator(
@@ -69,41 +69,41 @@ public final class NodeConfigLoader {
                 providers,
                 environment,
                 unknown == null || !unknown.value().strip().equals("warn"));
-        check.lookAtAll(places.merged().values());
+        check.validateAll(sources.merged().values());
         problems.addAll(check.problems());
         notices.addAll(check.notices());
-        NodeSettings settings = new NodeSettings(catalog, values(check.accepted()), refused(check));
-        return make(settings, new CrossSettingChecks(problems, places.merged(), providers::redact), notices);
+        NodeSettings settings = new NodeSettings(catalog, values(check.accepted()), rejected(check));
+        return make(settings, new CrossSettingChecks(problems, sources.merged(), providers::redact), notices);
     }
 
-    private NodeConfig make(NodeSettings settings, CrossSettingChecks rules, List<String> notices) {
-        NodeSettings ofCombinedNode = rules.follow(problems -> {
+    private NodeConfig make(NodeSettings settings, CrossSettingChecks checks, List<String> notices) {
+        NodeSettings ofCombinedNode = checks.run(problems -> {
             ClusterConfigParser.checkRoles(settings, problems);
             return settings;
         });
         // Advice about the listeners and voters of a separate broker or controller would point the wrong way.
         Listeners listeners = ofCombinedNode == null
                 ? null
-                : rules.follow(problems -> new ListenerConfigParser(settings, problems, notices).make());
-        ClusterConfig cluster = rules.follow(problems -> {
+                : checks.run(problems -> new ListenerConfigParser(settings, problems, notices).make());
+        ClusterConfig cluster = checks.run(problems -> {
             if (listeners != null) return ClusterConfigParser.read(settings, listeners, problems, notices);
             ClusterConfigParser.checkWithoutListeners(settings, problems);
             return null;
         });
-        rules.follow(problems -> {
+        checks.run(problems -> {
             GroupConfigValidator.check(settings, problems);
             if (problems.isEmpty()) featureChecks.accept(settings, problems);
             return settings;
         });
-        rules.follow(_ -> HttpConfig.of(settings));
-        Storage storage = rules.follow(problems -> storage(settings, problems));
-        rules.follow(problems -> {
-            if (cluster != null && storage != null && rules.isSet(ZooKeeperConfigValidator.CONNECT))
+        checks.run(_ -> HttpConfig.of(settings));
+        Storage storage = checks.run(problems -> storage(settings, problems));
+        checks.run(problems -> {
+            if (cluster != null && storage != null && checks.isSet(ZooKeeperConfigValidator.CONNECT))
                 ZooKeeperConfigValidator.check(settings, cluster, storage, problems, notices);
             return settings;
         });
-        rules.throwProblems();
-        // Without a problem, each of them was made.
+        checks.throwProblems();
+        // Without a problem, none of them is null.
         return make(settings, requireNonNull(listeners), requireNonNull(cluster), requireNonNull(storage), notices);
     }
 
@@ -122,7 +122,7 @@ public final class NodeConfigLoader {
                 notices.stream().map(Printable::text).toList());
     }
 
-    /// Where the list of voters or of bootstrap servers says that this node is, others reach it.
+    /// Advertises the internal listener at this node's address in the list of voters or bootstrap servers.
     private static Listeners advertisingItself(Listeners listeners, ClusterConfig cluster, int nodeId) {
         HostPort own = cluster.initialVoters().size() > 1
                 ? cluster.initialVoters().get(nodeId)
@@ -141,10 +141,10 @@ public final class NodeConfigLoader {
         return values;
     }
 
-    private static Set<String> refused(SettingValidator check) {
-        Set<String> refused = new HashSet<>(check.refused());
-        if (refused.contains("broker.id")) refused.add("node.id");
-        return refused;
+    private static Set<String> rejected(SettingValidator check) {
+        Set<String> rejected = new HashSet<>(check.rejected());
+        if (rejected.contains("broker.id")) rejected.add("node.id");
+        return rejected;
     }
 
     private static Storage storage(NodeSettings settings, List<String> problems) {

@@ -6,34 +6,35 @@ import io.chronik.metadata.config.Treatment;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Tells variables that are meant for a node from those that applications have for their clients: both begin with
-/// `KAFKA_`, and a shell may have either when a node is started.
+/// Distinguishes variables that configure a node from those that applications use for their Kafka clients. Both
+/// start with `KAFKA_`, and the shell that starts a node may have either.
 final class NodeVariableFilter {
     private NodeVariableFilter() {}
 
-    /// What clients have too is meant for the node when it has an effect there. That loses no protection: a listener
-    /// that asks for TLS or SASL is refused by itself, and without one these settings do nothing in Kafka either.
+    /// A name that clients also have is taken as a node setting only if it has an effect on a node. This loses no
+    /// protection: a listener that needs a missing TLS or SASL setting is rejected anyway, and without such a
+    /// listener these settings do nothing in Kafka either.
     static boolean isMeant(RawSetting variable, KafkaConfigCatalog catalog) {
         String name = SettingValidator.keptName(variable.name());
         Treatment treatment =
                 catalog.treatment(ConfigResource.Type.BROKER, name).orElse(null);
         if (treatment == null) return isNamedLikeOne(name, catalog);
-        // Producers call no compression so, nodes don't.
+        // Only producers call it "none". Brokers say "uncompressed".
         if (name.equals("compression.type") && variable.value().strip().equals("none")) return false;
-        // A node's has a listener and a mechanism in its name.
+        // On a broker, this setting has a listener and a mechanism in its name.
         if (name.equals("sasl.jaas.config")) return false;
         return treatment instanceof Treatment.Honoured || !ForeignSettings.isOfClients(name);
     }
 
-    /// A name that no node has, and that is still no client's either.
+    /// Whether an unknown name looks like a node setting and not like a client property.
     private static boolean isNamedLikeOne(String name, KafkaConfigCatalog catalog) {
-        if (name.equals("host.name")) return false; // More likely where an application finds its broker.
+        if (name.equals("host.name")) return false; // More likely an application's broker address.
         if (name.startsWith("chronik.") || SettingValidator.isRemembered(name)) return true;
         return names(catalog).stream().anyMatch(known -> NameSuggestion.isSlip(name, known))
                 && !ForeignSettings.isOfClients(name);
     }
 
-    /// For a variable that is not meant for nodes as it is written.
+    /// A hint for the log about a variable that was not taken as a node setting.
     static String suggestion(String name, KafkaConfigCatalog catalog) {
         Treatment treatment =
                 catalog.treatment(ConfigResource.Type.BROKER, name).orElse(null);

@@ -20,9 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Looks at each setting by itself: is the name known, is the value possible, does it have an effect, may it be
-/// ignored.
-/// Keeps what is good in `accepted`, and collects problems and notices.
+/// Validates each setting by itself: whether the name is known, the value is valid, and the setting is honoured,
+/// ignored or rejected. It keeps the valid settings in `accepted`, and collects problems and notices.
 final class SettingValidator {
     private static final Map<String, String> OTHER_NAMES =
             Map.of("insecure.listener.allow", "chronik.insecure.listener.allow");
@@ -33,12 +32,12 @@ final class SettingValidator {
     private final ConfigProviders providers;
     private final Map<String, String> environment;
     private final boolean unknownIsAProblem;
-    private final Set<String> refused = new HashSet<>();
+    private final Set<String> rejected = new HashSet<>();
     private final TreeMap<String, RawSetting> accepted = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
 
-    /// `environment` is where `~` and `${HOME}` would point, for messages.
+    /// `environment` is used to suggest what `~` and `${HOME}` were meant to be.
     SettingValidator(
             KafkaConfigCatalog catalog,
             ConfigProviders providers,
@@ -50,32 +49,32 @@ final class SettingValidator {
         this.unknownIsAProblem = unknownIsAProblem;
     }
 
-    /// The name under which a setting is kept: some have an older or shorter one.
+    /// The canonical name of a setting that has an alias.
     static String keptName(String name) {
         return OTHER_NAMES.getOrDefault(name, name);
     }
 
-    /// Whether there is something to say about a name that Kafka 4 does not have.
+    /// Whether a name that is not in the catalog is still recognized.
     static boolean isRemembered(String name) {
         return ForeignSettings.reason(name).isPresent()
                 || ListenerSettingName.of(name).isPresent()
                 || ConfigProviders.isDeclaration(name);
     }
 
-    /// Settings of single listeners come last: which listeners exist is known by then.
-    void lookAtAll(Collection<RawSetting> settings) {
+    /// Per-listener settings come last, when the listeners are known.
+    void validateAll(Collection<RawSetting> settings) {
         for (RawSetting setting : settings)
-            if (ListenerSettingName.of(setting.name()).isEmpty()) look(setting);
+            if (ListenerSettingName.of(setting.name()).isEmpty()) validate(setting);
         for (RawSetting setting : settings)
-            if (ListenerSettingName.of(setting.name()).isPresent()) look(setting);
+            if (ListenerSettingName.of(setting.name()).isPresent()) validate(setting);
     }
 
-    private void look(RawSetting written) {
+    private void validate(RawSetting written) {
         boolean hasPlaceholder =
                 !Placeholder.in(written.name(), written.value()).isEmpty();
         if (ConfigProviders.isDeclaration(written.name())) accepted.put(written.name(), written);
-        else if (hasPlaceholder && !isDirectoryWithShellVariable(written)) lookAtPlaceholders(written);
-        else lookAtValue(written);
+        else if (hasPlaceholder && !isDirectoryWithShellVariable(written)) validatePlaceholders(written);
+        else validateValue(written);
     }
 
     /// [DataDirectoryValidator] has better advice for these, and lets a node keep the directory that it already uses.
@@ -90,13 +89,13 @@ final class SettingValidator {
     }
 
     /// A value from a provider may be a secret, even in the wrong setting, so no message quotes it.
-    private void lookAtPlaceholders(RawSetting written) {
+    private void validatePlaceholders(RawSetting written) {
         String name = written.name();
         String base =
                 ListenerSettingName.of(name).map(ListenerSettingName::base).orElse(name);
         Optional<Treatment> treatment = catalog.treatment(ConfigResource.Type.BROKER, base);
         if (treatment.isEmpty()) {
-            lookAtValue(written); // Unknown or ignored, whatever the value is.
+            validateValue(written); // Unknown or ignored, whatever the value is.
             return;
         }
         if (treatment.get() instanceof Treatment.Ignored(String reason)) {
@@ -105,35 +104,35 @@ final class SettingValidator {
         }
         switch (providers.resolve(name, written.value())) {
             case Resolution.Failed(String problem) -> reject(written, problem);
-            case Resolution.Value(String text) -> lookAtProvided(written, base, text);
+            case Resolution.Value(String text) -> validateProvided(written, base, text);
         }
     }
 
-    private void lookAtProvided(RawSetting written, String base, String value) {
+    private void validateProvided(RawSetting written, String base, String value) {
         Optional<String> unmet = catalog.unmetRequirement(ConfigResource.Type.BROKER, base, value);
         if (unmet.isPresent()) {
             reject(written, "Invalid value from a config provider for " + written.name() + ": " + unmet.get());
             return;
         }
         int before = problems.size();
-        lookAtValue(new RawSetting(written.name(), value, written.origin()));
+        validateValue(new RawSetting(written.name(), value, written.origin()));
         problems.subList(before, problems.size()).replaceAll(providers::redact);
     }
 
     private void reject(RawSetting setting, String problem) {
-        refused.add(setting.name());
+        rejected.add(setting.name());
         problems.add(problem + " (" + setting.origin() + ")");
     }
 
-    private void lookAtValue(RawSetting setting) {
+    private void validateValue(RawSetting setting) {
         Optional<ConfigKey> key = catalog.find(ConfigResource.Type.BROKER, setting.name());
-        if (key.isPresent()) lookAtKnown(setting, key.get());
-        else lookAtUnknown(setting);
+        if (key.isPresent()) validateKnown(setting, key.get());
+        else validateUnknown(setting);
     }
 
-    private void lookAtKnown(RawSetting setting, ConfigKey key) {
+    private void validateKnown(RawSetting setting, ConfigKey key) {
         boolean directory = isDirectory(key.name());
-        // As if it was not there. Not so for data: they would go where nobody looks for them.
+        // A blank value counts as unset, except for the data directory, where the default would be a surprise.
         if (setting.value().isBlank() && key.defaultValue() == null && !directory) return;
         Optional<String> wrong = directory
                 ? DataDirectoryValidator.problem(setting.value(), environment)
@@ -146,7 +145,8 @@ final class SettingValidator {
         }
         boolean changesNothing = setting.value().strip().equals(key.defaultValue());
         if (OF_THE_CLUSTER.contains(key.name()) && !changesNothing) {
-            refuse(setting, "it belongs to the cluster, not to a node's configuration; `chronik security` sets it");
+            rejectUnsupported(
+                    setting, "it belongs to the cluster, not to a node's configuration; `chronik security` sets it");
             return;
         }
         if (key.name().equals("chronik.node.drain") && !changesNothing) {
@@ -157,13 +157,14 @@ final class SettingValidator {
             case Treatment.Honoured() -> {}
             case Treatment.Ignored(String reason) -> ignore(key.name(), reason);
             case Treatment.Rejected(String advice) -> {
-                if (!changesNothing && !setting.value().isBlank()) refuse(setting, advice);
+                if (!changesNothing && !setting.value().isBlank()) rejectUnsupported(setting, advice);
             }
         }
         accepted.put(key.name(), setting);
     }
 
-    /// Any text is valid for some settings, and so is what was not meant to be part of it.
+    /// A string setting accepts any text, so this looks for quotes, comments and control characters that were not
+    /// meant to be part of it.
     private static Optional<String> textProblem(ConfigKey key, String value) {
         if (!key.honoured() || key.sensitive()) return Optional.empty();
         String invalid = "Invalid value " + value + " for " + key.name() + ": ";
@@ -177,10 +178,10 @@ final class SettingValidator {
                         + key.name() + "=" + bare);
     }
 
-    private void lookAtUnknown(RawSetting setting) {
+    private void validateUnknown(RawSetting setting) {
         Optional<ListenerSettingName> ofOneListener = ListenerSettingName.of(setting.name());
         if (ofOneListener.isPresent()) {
-            lookAtListenerSetting(setting, ofOneListener.get());
+            validateListenerSetting(setting, ofOneListener.get());
             return;
         }
         Optional<String> foreign = ForeignSettings.reason(setting.name());
@@ -194,13 +195,13 @@ final class SettingValidator {
         else notices.add(line + "; skipped");
     }
 
-    private void lookAtListenerSetting(RawSetting setting, ListenerSettingName name) {
+    private void validateListenerSetting(RawSetting setting, ListenerSettingName name) {
         ListenerSettingName.Verdict verdict = name.verdict(catalog, setting.value());
         if (verdict.problem().isPresent()) {
             problems.add(setting.name() + ": " + verdict.problem().get() + " (" + setting.origin() + ")");
             return;
         }
-        Optional<String> outOfScope = refused.contains("listeners")
+        Optional<String> outOfScope = rejected.contains("listeners")
                 ? Optional.empty()
                 : ListenerScope.of(accepted).whyUnused(setting, name, verdict.treatment());
         if (outOfScope.isPresent()) {
@@ -210,7 +211,7 @@ final class SettingValidator {
         switch (verdict.treatment()) {
             case Treatment.Honoured() -> accepted.put(name.keptName(), setting);
             case Treatment.Ignored(String reason) -> ignore(setting.name(), reason);
-            case Treatment.Rejected(String advice) -> refuse(setting, advice);
+            case Treatment.Rejected(String advice) -> rejectUnsupported(setting, advice);
         }
     }
 
@@ -235,8 +236,8 @@ final class SettingValidator {
         notices.add(name + " is ignored" + (reason.isEmpty() ? "" : ": " + withoutFullStop(reason)));
     }
 
-    private void refuse(RawSetting setting, String advice) {
-        refused.add(setting.name());
+    private void rejectUnsupported(RawSetting setting, String advice) {
+        rejected.add(setting.name());
         problems.add(setting.name() + " (" + setting.origin() + "): " + advice);
     }
 
@@ -248,9 +249,9 @@ final class SettingValidator {
         return accepted;
     }
 
-    /// Known settings whose values are not in `accepted`, because there is a problem with them.
-    Set<String> refused() {
-        return refused;
+    /// The known settings that are missing from `accepted` because of a problem.
+    Set<String> rejected() {
+        return rejected;
     }
 
     List<String> problems() {

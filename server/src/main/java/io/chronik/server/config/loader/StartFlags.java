@@ -3,9 +3,9 @@ package io.chronik.server.config.loader;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// The flags of `chronik start` that are settings; null where a flag was not given. `http` is host:port or `off`.
-/// `cluster` names the first nodes as `id@host:port,...`, `join` any member of a cluster that exists; both by their
-/// internal addresses.
+/// The flags of `chronik start` that map to settings, with null for a flag that was not given. `http` is host:port
+/// or `off`. `cluster` lists the initial voters as `id@host:port,...`, and `join` lists members of an existing
+/// cluster, both by their internal addresses.
 public record StartFlags(
         @Nullable Path dataDir,
         @Nullable String listen,

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The text that Kafka's files have in `sasl.jaas.config`, as Kafka reads it:
+/// One login module entry in the syntax of `sasl.jaas.config`, parsed as Kafka parses it:
 ///
 ///     MODULE FLAG NAME="VALUE" NAME="VALUE" ... ;
 ///
-/// It is data here: the module names a class, which is never looked for.
+/// It is only data: the module's class is never loaded.
 public record JaasEntry(String module, Map<String, String> options) {
     /// Without the values, which are passwords.
     @Override
@@ -67,7 +67,7 @@ public record JaasEntry(String module, Map<String, String> options) {
         return words;
     }
 
-    /// Something else than a word.
+    /// Whether the current token is not a word.
     private static boolean isMark(StreamTokenizer words) {
         return words.sval == null;
     }

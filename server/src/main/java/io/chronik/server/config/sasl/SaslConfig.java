@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How the clients of one listener log in: Kafka's `sasl.*` settings, those of the listener first. Made by
-/// [SaslConfigParser].
+/// How clients authenticate on one listener: Kafka's `sasl.*` settings, with the listener's overrides applied.
 ///
-/// @param mechanisms that clients may choose from, in the order they are told
-/// @param maxSessionMs by mechanism: how long a login counts (`connections.max.reauth.ms`); absent: for ever
-/// @param plainUsers names and passwords that the JAAS configuration has for PLAIN
-/// @param maxMessageBytes longest frame before a client has logged in (`sasl.server.max.receive.size`)
-/// @param failureDelayMs how late failed logins are answered (`connection.failed.authentication.delay.ms`)
-/// @param bearer null unless OAUTHBEARER is one of the mechanisms
+/// @param mechanisms the enabled mechanisms, in the order in which they are advertised
+/// @param maxSessionMs the session lifetime by mechanism (`connections.max.reauth.ms`); absent means no limit
+/// @param plainUsers the user names and passwords for PLAIN from the JAAS configuration
+/// @param maxMessageBytes the largest frame before authentication (`sasl.server.max.receive.size`)
+/// @param failureDelayMs how long the response to a failed authentication is delayed
+///     (`connection.failed.authentication.delay.ms`)
+/// @param bearer null unless OAUTHBEARER is enabled
 public record SaslConfig(
         List<String> mechanisms,
         Map<String, Long> maxSessionMs,
@@ -27,10 +27,11 @@ public record SaslConfig(
         plainUsers = Map.copyOf(plainUsers);
     }
 
-    /// Which tokens OAUTHBEARER takes. `issuer` null and `audience` empty: the operator has said that any will do.
+    /// Which tokens OAUTHBEARER accepts. A null `issuer` or an empty `audience` means that the operator has
+    /// disabled that check.
     ///
-    /// @param keys where the issuer's public keys are, a JSON Web Key Set: a file, or an address
-    /// @param keysTls the JAAS module's `ssl.*` options for an `https://` address; they may have passwords
+    /// @param keys the file or URL of the issuer's JSON Web Key Set
+    /// @param keysTls the JAAS module's `ssl.*` options for an `https://` URL; they may contain passwords
     public record Bearer(
             URI keys,
             Map<String, String> keysTls,
@@ -53,7 +54,7 @@ public record SaslConfig(
         }
     }
 
-    /// Names no password.
+    /// Omits the passwords.
     @Override
     public String toString() {
         return "SASL " + mechanisms;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/// Reads how the clients of a listener authenticate, and rejects what could only go wrong later.
+/// Parses the SASL configuration of one listener, and rejects what could only fail later.
 public final class SaslConfigParser {
     static final String PLAIN = "PLAIN";
     static final String BEARER = "OAUTHBEARER";
@@ -45,7 +45,8 @@ public final class SaslConfigParser {
         return read(settings, listener, true, new ArrayList<>());
     }
 
-    /// From the settings alone; [SaslListeners] adds the JAAS file. Meaningless when there are problems afterwards.
+    /// Parses the settings only; [SaslListeners] adds the JAAS file. The result is meaningless if problems were
+    /// added.
     public static SaslConfig read(NodeSettings settings, String listener, boolean encrypted, List<String> problems) {
         return new SaslConfigParser(settings, listener, System.getProperties(), problems, new ArrayList<>())
                 .read(encrypted, JaasFile.NONE);
@@ -79,7 +80,7 @@ public final class SaslConfigParser {
         return settings.under(mechanism.toLowerCase(Locale.ROOT) + ".");
     }
 
-    /// `encrypted`: passwords may be sent as they are, so PLAIN is offered by default.
+    /// On an `encrypted` listener, passwords can be sent safely, so PLAIN is enabled by default.
     static List<String> mechanisms(NodeSettings ofListener, boolean encrypted) {
         List<String> named = ofListener.isSet(MECHANISMS) ? ofListener.list(MECHANISMS) : List.of();
         if (!named.isEmpty()) return named.stream().distinct().toList();

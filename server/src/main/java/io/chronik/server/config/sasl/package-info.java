@@ -1,3 +1,7 @@
+/// Parses the SASL configuration of each listener from `sasl.*` settings and JAAS files, as Kafka does. JAAS is
+/// treated as data: no login module is loaded, and no message quotes a password.
+///
+/// Start reading at [SaslListeners].
 @NullMarked
 package io.chronik.server.config.sasl;
 

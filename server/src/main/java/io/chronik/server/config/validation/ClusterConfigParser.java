@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Reads which nodes form the cluster, or whom to join, and refuses what could only go wrong later: a node that is not
-/// in its own list, two nodes at one address, an address that the others can not reach.
+/// Parses which nodes bootstrap the cluster, or which to join. It rejects what could only fail later: a node that
+/// is missing from its own list, two nodes at one address, or an address that other nodes cannot reach.
 public final class ClusterConfigParser {
     private static final String VOTERS = "controller.quorum.voters";
     private static final String MEMBERS = "controller.quorum.bootstrap.servers";
@@ -35,23 +35,23 @@ public final class ClusterConfigParser {
         this.problems = problems;
     }
 
-    /// `listeners` are this node's. Meaningless when there are problems afterwards.
+    /// `listeners` are this node's. The result is meaningless if problems were added.
     public static ClusterConfig read(
             NodeSettings settings, Listeners listeners, List<String> problems, List<String> notices) {
-        ClusterConfigParser rules =
+        ClusterConfigParser parser =
                 new ClusterConfigParser(settings, listeners.internal().bind(), listeners.clients(), problems);
-        ClusterConfig cluster = rules.cluster(new DynamicQuorumParser(listeners), notices);
-        rules.checkTimes();
-        rules.checkNode();
-        rules.checkOwnPlace(cluster.initialVoters());
-        if (problems.isEmpty()) rules.checkClientListeners(cluster.initialVoters(), cluster.members());
-        rules.checkReplicationSecurity(cluster, listeners.internal());
-        rules.reportReplicationSecurity(cluster, listeners.internal(), notices);
+        ClusterConfig cluster = parser.cluster(new DynamicQuorumParser(listeners), notices);
+        parser.checkTimes();
+        parser.checkNode();
+        parser.checkOwnEntry(cluster.initialVoters());
+        if (problems.isEmpty()) parser.checkClientListeners(cluster.initialVoters(), cluster.members());
+        parser.checkReplicationSecurity(cluster, listeners.internal());
+        parser.reportReplicationSecurity(cluster, listeners.internal(), notices);
         return cluster;
     }
 
     private ClusterConfig cluster(DynamicQuorumParser dynamic, List<String> notices) {
-        Map<Integer, HostPort> voters = founders(VOTERS, settings.list(VOTERS));
+        Map<Integer, HostPort> voters = initialVoters(VOTERS, settings.list(VOTERS));
         List<HostPort> list = bootstrapServers();
         String initial = settings.text(INITIAL).orElse("");
         if (voters.isEmpty()) return dynamicCluster(dynamic, list, initial);
@@ -65,7 +65,7 @@ public final class ClusterConfigParser {
     }
 
     private ClusterConfig dynamicCluster(DynamicQuorumParser dynamic, List<HostPort> servers, String initial) {
-        Map<Integer, HostPort> first = founders(INITIAL, DynamicQuorumParser.initialControllers(initial));
+        Map<Integer, HostPort> first = initialVoters(INITIAL, DynamicQuorumParser.initialControllers(initial));
         boolean isFirst = first.containsKey(settings.number("node.id"));
         if (isFirst && first.size() > 1)
             return ClusterConfig.of(settings, first, others(dynamic, servers, first), DynamicQuorum.UNUSED);
@@ -86,9 +86,9 @@ public final class ClusterConfigParser {
     }
 
     private static List<HostPort> others(
-            DynamicQuorumParser dynamic, List<HostPort> list, Map<Integer, HostPort> founders) {
+            DynamicQuorumParser dynamic, List<HostPort> list, Map<Integer, HostPort> initialVoters) {
         return list.stream()
-                .filter(address -> !founders.containsValue(address) && !dynamic.isThisNode(address))
+                .filter(address -> !initialVoters.containsValue(address) && !dynamic.isThisNode(address))
                 .toList();
     }
 
@@ -116,13 +116,13 @@ public final class ClusterConfigParser {
         }
     }
 
-    /// What can be checked while it is not known where this node listens.
+    /// The checks that do not need this node's listeners.
     public static void checkWithoutListeners(NodeSettings settings, List<String> problems) {
-        ClusterConfigParser rules = new ClusterConfigParser(settings, new HostPort("", 0), List.of(), problems);
-        rules.founders(VOTERS, settings.list(VOTERS));
-        rules.bootstrapServers();
-        rules.checkTimes();
-        rules.checkNode();
+        ClusterConfigParser parser = new ClusterConfigParser(settings, new HostPort("", 0), List.of(), problems);
+        parser.initialVoters(VOTERS, settings.list(VOTERS));
+        parser.bootstrapServers();
+        parser.checkTimes();
+        parser.checkNode();
     }
 
     public static void checkRoles(NodeSettings settings, List<String> problems) {
@@ -138,8 +138,8 @@ public final class ClusterConfigParser {
         if (nodeId < 0) problems.add("node.id is " + nodeId + "; it must be 0 or more");
     }
 
-    private Map<Integer, HostPort> founders(String setting, List<String> voters) {
-        Map<Integer, HostPort> founders = new TreeMap<>();
+    private Map<Integer, HostPort> initialVoters(String setting, List<String> voters) {
+        Map<Integer, HostPort> initialVoters = new TreeMap<>();
         Map<HostPort, Integer> places = new HashMap<>();
         for (String voter : voters) {
             int at = voter.indexOf('@');
@@ -155,36 +155,36 @@ public final class ClusterConfigParser {
                 problems.add(setting + ": " + voter + " is not id@host:port, as in 1@localhost:9093");
                 continue;
             }
-            if (founders.put(Integer.parseInt(id), address) != null)
+            if (initialVoters.put(Integer.parseInt(id), address) != null)
                 problems.add(setting + " names node " + id + " twice; give each node its own id");
             Integer other = places.put(address, Integer.parseInt(id));
             if (other != null)
                 problems.add(setting + ": nodes " + other + " and " + id + " are both at " + address + "; correct one");
         }
-        return founders;
+        return initialVoters;
     }
 
-    private void checkOwnPlace(Map<Integer, HostPort> founders) {
-        if (founders.isEmpty()) return;
+    private void checkOwnEntry(Map<Integer, HostPort> initialVoters) {
+        if (initialVoters.isEmpty()) return;
         String setting = settings.list(VOTERS).isEmpty() ? INITIAL : VOTERS;
         int nodeId = settings.number("node.id");
-        HostPort own = founders.get(nodeId);
+        HostPort own = initialVoters.get(nodeId);
         if (own == null) {
             problems.add(
-                    founders.size() == 1
+                    initialVoters.size() == 1
                             ? setting + " names node "
-                                    + founders.keySet().iterator().next() + ", but this is node " + nodeId
+                                    + initialVoters.keySet().iterator().next() + ", but this is node " + nodeId
                                     + "; make them the same"
-                            : setting + " does not name this node, " + nodeId + ", but " + founders.keySet()
+                            : setting + " does not name this node, " + nodeId + ", but " + initialVoters.keySet()
                                     + "; correct node.id, or join the others with " + MEMBERS + " (--join)");
             return;
         }
-        if (founders.size() == 1) return;
+        if (initialVoters.size() == 1) return;
         if (internal.port() != 0 && internal.port() != own.port())
             problems.add(setting + " says that this node, " + nodeId + ", is at " + own + ", but its internal listener"
                     + " is on port " + internal.port() + "; make them the same");
-        boolean allLocal = founders.values().stream().allMatch(HostPort::isLocal);
-        founders.forEach((id, address) -> {
+        boolean allLocal = initialVoters.values().stream().allMatch(HostPort::isLocal);
+        initialVoters.forEach((id, address) -> {
             if (address.isLocal() && !allLocal)
                 problems.add(setting + ": node " + id + " is at " + address
                         + ", which nodes on other machines cannot reach; use an address that they can reach");
@@ -195,16 +195,16 @@ public final class ClusterConfigParser {
                     + " and chronik.insecure.listener.allow=true");
     }
 
-    /// Every node names the others to its clients: what only this machine reaches is of no use to them.
-    private void checkClientListeners(Map<Integer, HostPort> founders, List<HostPort> members) {
-        boolean elsewhere = founders.values().stream().anyMatch(address -> !address.isLocal())
+    /// Every node advertises the others to its clients, so a loopback address would be useless to them.
+    private void checkClientListeners(Map<Integer, HostPort> initialVoters, List<HostPort> members) {
+        boolean elsewhere = initialVoters.values().stream().anyMatch(address -> !address.isLocal())
                 || members.stream().anyMatch(address -> !address.isLocal());
-        if (!elsewhere || (founders.size() == 1 && members.isEmpty())) return;
+        if (!elsewhere || (initialVoters.size() == 1 && members.isEmpty())) return;
         for (Listener client : clients) {
-            HostPort told = client.advertised() != null ? client.advertised() : client.bind();
+            HostPort advertised = client.advertised() != null ? client.advertised() : client.bind();
             boolean isPublished = client.bind().isWildcard() && settings.flag("chronik.advertised.loopback.allow");
-            if (told.isLocal() && !isPublished)
-                problems.add("listener " + client.name() + ": the other nodes would send clients to " + told
+            if (advertised.isLocal() && !isPublished)
+                problems.add("listener " + client.name() + ": the other nodes would send clients to " + advertised
                         + ", which only this machine can reach; set --listen (or advertised.listeners) to an"
                         + " address of this machine that clients use, and chronik.insecure.listener.allow=true");
         }

@@ -10,8 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Finds in the name of a directory what somebody else should have replaced or taken away: quotes, `~`, `${HOME}`, a
-/// comment. Data in a directory of such a name is data that nobody finds again.
+/// Rejects a data directory whose name contains something that a shell should have expanded or removed: quotes,
+/// `~`, `${HOME}` or a comment. The data would end up where nobody looks for it.
 public final class DataDirectoryValidator {
     private static final Pattern VARIABLE =
             Pattern.compile("\\$\\{([^}]*)}|\\$([A-Za-z_]\\w*)|\\$\\(|%([A-Za-z_]\\w*)%");
@@ -20,7 +20,7 @@ public final class DataDirectoryValidator {
 
     private DataDirectoryValidator() {}
 
-    /// Why no data may go to `name`, and what to write instead where that is known; empty when it may.
+    /// Why `name` cannot be the data directory, with the likely intended path. Empty if it is acceptable.
     public static Optional<String> problem(String name, Map<String, String> environment) {
         String bare = ValueSuggestion.bare(name);
         if (bare.isEmpty()) return Optional.of("no directory is given; specify one, such as /var/lib/chronik");
@@ -29,7 +29,7 @@ public final class DataDirectoryValidator {
         return Optional.of(cause + "; write " + meant(bare, environment));
     }
 
-    /// Whoever has data in a directory of such a name keeps it there.
+    /// A node that already has data in such a directory keeps using it.
     private static boolean hasNode(String name) {
         try {
             return Files.isRegularFile(Path.of(name).resolve("node.properties"));

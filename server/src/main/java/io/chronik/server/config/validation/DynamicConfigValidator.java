@@ -17,10 +17,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// What a node checks of a change of settings before it asks the controller, which checks names, values and existence.
-/// Only a node knows what it was started with, and which of its settings it can change while it runs.
+/// Validates a dynamic config change on the node that received it, before the controller checks names, values and
+/// existence. Only the node knows its static settings, and which settings it can change at run time.
 public final class DynamicConfigValidator {
-    /// The authorizer and the controller read no dynamic settings of a single node.
+    /// The authorizer and the controller ignore per-node dynamic values.
     private static final Set<String> ONLY_FOR_ALL_NODES =
             Set.of("super.users", "allow.everyone.if.no.acl.found", "unclean.leader.election.enable");
 
@@ -32,8 +32,8 @@ public final class DynamicConfigValidator {
         this.node = node;
     }
 
-    /// Why `changes` can not be made to `resource`; empty when the controller may decide. `replaceAll` means that what
-    /// is not in `changes` goes back to its default (AlterConfigs).
+    /// Why `changes` cannot be made to `resource`, or empty if they may go to the controller. With `replaceAll`,
+    /// configs that are not in `changes` revert to their defaults (AlterConfigs).
     public Optional<ApiError> problem(
             ClusterImage image, ConfigResource resource, List<ConfigChange> changes, boolean replaceAll) {
         return switch (resource.type()) {
@@ -68,7 +68,8 @@ public final class DynamicConfigValidator {
                 .findFirst();
     }
 
-    /// For nodes a bad value is INVALID_REQUEST, not INVALID_CONFIG, in Kafka (KAFKA-13609), and clients know it so.
+    /// For a broker, Kafka reports an invalid value as INVALID_REQUEST instead of INVALID_CONFIG (KAFKA-13609), and
+    /// clients expect that.
     private Optional<ApiError> valueProblem(ConfigChange change) {
         String value = change.value();
         if (value == null || change.operation() != AlterConfigOp.OpType.SET) return Optional.empty();
@@ -87,7 +88,8 @@ public final class DynamicConfigValidator {
             String value = change.value();
             if (change.operation() == AlterConfigOp.OpType.DELETE) own.remove(change.name());
             else if (change.operation() == AlterConfigOp.OpType.SET && value != null) {
-                // Each by itself is the controller's to refuse; together they can only be looked at when they are good.
+                // The controller rejects an invalid value. The combination can be checked only if all are
+                // valid.
                 if (catalog.problem(resource.type(), change.name(), value).isPresent()) return Optional.empty();
                 own.put(change.name(), value);
             }

@@ -13,8 +13,8 @@ public record DynamicQuorumParser(Listeners listeners) {
     public static final String STANDALONE = "standalone";
     public static final String NONE = "none";
 
-    /// The entries of `--initial-controllers` as id@host:port. A node makes its own directory id, and tells it to the
-    /// others before they bootstrap the cluster.
+    /// The entries of `--initial-controllers` as id@host:port. Their directory ids are dropped: each node generates
+    /// its own, and reports it to the others before they bootstrap the cluster.
     static List<String> initialControllers(String initial) {
         if (initial.equals(STANDALONE) || initial.equals(NONE)) return List.of();
         return ListValue.elements(initial).stream()

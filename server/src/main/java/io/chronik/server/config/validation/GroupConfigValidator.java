@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// What a group's timeouts must keep to: the node's bounds (`group.consumer.min.session.timeout.ms` and so on), and a
-/// heartbeat more often than the session ends. The group coordinator does not start with less.
+/// Checks group timeouts against the node's bounds (`group.consumer.min.session.timeout.ms` and so on), and that
+/// each heartbeat interval is shorter than its session timeout. The group coordinator does not start otherwise.
 public final class GroupConfigValidator {
     private static final List<String> BOUNDED = List.of(
             "consumer.session.timeout.ms",
@@ -29,7 +29,7 @@ public final class GroupConfigValidator {
 
     private GroupConfigValidator() {}
 
-    /// What is wrong with the node's own settings.
+    /// Checks the node's static settings.
     public static void check(NodeSettings node, List<String> problems) {
         for (String name : BOUNDED) {
             if (node.number(bound(name, "min")) > node.number(bound(name, "max")))
@@ -49,15 +49,16 @@ public final class GroupConfigValidator {
             problems.add("group.min.session.timeout.ms is larger than group.max.session.timeout.ms; swap them");
     }
 
-    /// Why a node can not be given `value` for `name` while it runs; both are good by themselves.
+    /// Why the node setting `name` cannot be changed to `value` at run time. Both have been validated by
+    /// themselves.
     static Optional<String> problemOfNode(String name, String value, NodeSettings node) {
         String bounded = name.startsWith("group.") ? name.substring("group.".length()) : "";
         if (!BOUNDED.contains(bounded)) return Optional.empty();
         return outside(bounded, Long.parseLong(value.strip()), node).map(wrong -> name + " " + wrong);
     }
 
-    /// Why a group can not have `own` as its settings; `value` gives those in force if it had them. Only its own are
-    /// held against the bounds: what it has from the node is not for this change to mend.
+    /// Why a group cannot have the configs named in `own`. `value` returns the values that would then be in effect.
+    /// Only the group's own configs are checked against the bounds, because this change cannot fix inherited ones.
     static Optional<String> problem(Set<String> own, Function<String, String> value, NodeSettings node) {
         for (String name : BOUNDED) {
             if (!own.contains(name)) continue;

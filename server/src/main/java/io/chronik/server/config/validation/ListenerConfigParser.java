@@ -19,12 +19,12 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.security.ssl.SslPrincipalMapper;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the settings about addresses into [Listeners], or says what is wrong with them.
+/// Parses and validates the address settings into [Listeners].
 ///
-/// Without TLS and authentication a listener is an open door, so one that other machines can reach must be asked for
-/// with `chronik.insecure.listener.allow=true` (the container image sets it: there, publishing the port is the
-/// decision). One with both needs no asking. A listener with an empty host, as in Kafka's own sample files, is bound to
-/// loopback instead of refused.
+/// A listener without TLS and authentication gives everyone full access. So one that other machines can reach
+/// requires `chronik.insecure.listener.allow=true`. The container image sets that, because publishing the port is
+/// the deliberate step there. A listener with an empty host, as in Kafka's sample files, is bound to loopback
+/// instead of being rejected.
 public final class ListenerConfigParser {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String LOOPBACK_LITERAL = "127(\\.\\d{1,3}){3}";
@@ -47,13 +47,13 @@ public final class ListenerConfigParser {
         this.notices = notices;
     }
 
-    /// Meaningless when there are problems afterwards.
+    /// The result is meaningless if problems were added.
     public Listeners make() {
         Map<String, HostPort> bound = addresses("listeners");
         Map<String, HostPort> advertised = addresses("advertised.listeners");
         HostPort internalByItself = address("chronik.internal.listener");
         HostPort http = httpIsOff() ? null : address("chronik.http.listener");
-        if (!problems.isEmpty()) throw new ConfigProblem(problems); // What follows would only repeat them.
+        if (!problems.isEmpty()) throw new ConfigProblem(problems); // Further checks would only repeat these problems.
 
         List<Listener> clients = new ArrayList<>();
         Listener internal = null;
@@ -116,7 +116,7 @@ public final class ListenerConfigParser {
         String protocol = protocol(name);
         HostPort actual = guarded("listener " + name, bind, isSecure(name, protocol), loopback(name, advertised));
         if (advertised != null) return new Listener(name, protocol, actual, withHost(name, advertised, actual));
-        // Clients verify a certificate against the name that they are told.
+        // Clients verify the certificate against the advertised name.
         boolean isNamed = actual.host().matches("[^:]*[A-Za-z][^:]*") && actual.port() != 0;
         return new Listener(
                 name, protocol, actual, isNamed && !controllerNames().contains(name) ? actual : null);
@@ -222,7 +222,7 @@ public final class ListenerConfigParser {
                     + " contains the certificate and its private key");
     }
 
-    /// Nobody can use it without a certificate or a login, nor listen to those who do.
+    /// Whether the listener both encrypts and authenticates.
     private boolean isSecure(String name, String protocol) {
         return switch (protocol) {
             case "SASL_SSL" -> true;
@@ -245,7 +245,7 @@ public final class ListenerConfigParser {
         return map;
     }
 
-    /// `asked` with the port offset, and never more open than the operator allowed.
+    /// `asked` with the port offset applied, and no more exposed than the operator has allowed.
     private HostPort guarded(String what, HostPort asked, boolean secure, String loopback) {
         if (asked.port() != 0 && asked.port() + portOffset > 65_535) {
             problems.add("chronik.port.offset is " + portOffset + ", which makes port " + asked.port()

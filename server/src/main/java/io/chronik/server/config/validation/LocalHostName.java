@@ -6,7 +6,7 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/// What this machine is called. Asks the resolver, so only configurations that need the name come here.
+/// This machine's host name. It may query DNS, so only configurations that need the name use it.
 public final class LocalHostName {
     private LocalHostName() {}
 

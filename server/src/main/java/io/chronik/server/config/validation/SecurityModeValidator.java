@@ -8,14 +8,15 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Whether a change of the cluster's security would shut somebody out.
+/// Rejects a change of the cluster's security mode that would lock a node out.
 final class SecurityModeValidator {
     private static final String CERTIFICATE = "chronik.tls.certificate";
     private static final String AUTHORITIES = "chronik.tls.authorities";
 
     private SecurityModeValidator() {}
 
-    /// Why `change`, good by itself, can not be made to node `name`, or to all when that is empty.
+    /// Why `change`, whose value is valid, cannot be applied to the node `name`, or to all nodes if `name` is
+    /// empty.
     static Optional<String> problem(ClusterImage image, String name, ConfigChange change) {
         boolean ofCluster =
                 change.name().equals(SecurityMode.NAME) || change.name().equals(AUTHORITIES);

@@ -6,7 +6,8 @@ import io.chronik.server.config.NodeSettings;
 import java.nio.file.Files;
 import java.util.List;
 
-/// Brokers that found each other through ZooKeeper do not find each other here: each would become a cluster of its own.
+/// Checks a configuration that was written for ZooKeeper. Its brokers do not find each other here, so each would
+/// bootstrap a cluster of its own.
 public final class ZooKeeperConfigValidator {
     public static final String CONNECT = "zookeeper.connect";
 

@@ -48,7 +48,7 @@ final class EventLoopConnections {
         return List.copyOf(open);
     }
 
-    /// Any thread.
+    /// Thread-safe.
     void onAnswered(InFlightRequest request) {
         if (!answered.push(request)) return;
         try {

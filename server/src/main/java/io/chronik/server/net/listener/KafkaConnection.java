@@ -128,7 +128,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         authenticationTimeout.onPrincipal(principal, handler.isAuthenticated());
     }
 
-    /// Any thread.
+    /// Thread-safe.
     boolean isHeld() {
         return held;
     }
@@ -361,7 +361,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         else request.discard();
     }
 
-    /// See [ClientRequest#offLoop]. Any thread.
+    /// See [ClientRequest#offLoop]. Thread-safe.
     void offLoop(Runnable work) {
         if (RequestThreads.isCurrentThread()) {
             work.run();
@@ -404,7 +404,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         if (LegacyProduce.is(header) && handler.isAuthenticated()) {
             ProduceRequest body = LegacyProduce.parse(bytes);
             InFlightRequest request = queued(new InFlightRequest(this, header, body, frame, receivedNs));
-            request.answer(LegacyProduce.refusal(header, body, channel.alloc()));
+            request.answer(LegacyProduce.errorResponse(header, body, channel.alloc()));
             return request;
         }
         AbstractRequest body = RequestParser.body(header, bytes, handler);

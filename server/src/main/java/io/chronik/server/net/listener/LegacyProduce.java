@@ -38,7 +38,7 @@ final class LegacyProduce {
         }
     }
 
-    static RequestOutcome refusal(RequestHeader header, ProduceRequest request, ByteBufAllocator allocator) {
+    static RequestOutcome errorResponse(RequestHeader header, ProduceRequest request, ByteBufAllocator allocator) {
         if (request.acks() == 0) return new RequestOutcome.Close("Produce of an unsupported version with acks=0");
         ByteBuf frame = allocator.buffer();
         frame.writeInt(0)

@@ -59,7 +59,7 @@ final class RequestParser {
         return servedBody(header, rest);
     }
 
-    /// The body of a request whose API and version are known to be served. Any thread.
+    /// The body of a request whose API and version are known to be served. Thread-safe.
     static AbstractRequest servedBody(RequestHeader header, ByteBuffer rest) throws BadRequest {
         try {
             return AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(rest))

@@ -1,3 +1,8 @@
+/// The Netty event loops, and the connections that this node opens to others. [Dialer] and [OutboundConnection] are
+/// interfaces, so that tests can replace the network.
+///
+/// Start reading at [EventLoops]. Relies on `net.frame` and `net.tls`; `server.peer` builds requests and responses
+/// on top.
 @NullMarked
 package io.chronik.server.net.transport;
 

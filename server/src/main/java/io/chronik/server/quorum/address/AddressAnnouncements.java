@@ -8,9 +8,9 @@ import org.apache.kafka.common.message.UpdateRaftVoterResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
-/// How two nodes tell each other their addresses while there is no leader: an UpdateRaftVoter request without a leader
-/// epoch, which any node answers with its own address in the place of the leader's. A node of an earlier release
-/// rejects the epoch and names the leader, which is as useful.
+/// The wire format in which two nodes exchange their addresses while there is no leader. The request is an
+/// UpdateRaftVoter without a leader epoch, and any node responds with its own address in the leader's field. A node
+/// of an earlier release rejects the epoch and names the leader, which is just as useful.
 public final class AddressAnnouncements {
     private static final int NO_EPOCH = -1;
 
@@ -49,7 +49,7 @@ public final class AddressAnnouncements {
         return response;
     }
 
-    /// Empty when the node that answered is of another cluster.
+    /// Empty if the responding node belongs to another cluster.
     static Optional<NodeAddress> named(UpdateRaftVoterResponseData response) {
         if (response.errorCode() == Errors.INCONSISTENT_CLUSTER_ID.code()) return Optional.empty();
         var named = response.currentLeader();

@@ -14,9 +14,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.requests.UpdateRaftVoterRequest;
 import org.apache.kafka.common.requests.UpdateRaftVoterResponse;
 
-/// Tells other nodes where this one is, until the metadata says so: both its registration and, for a voter, the voter
-/// set. Only then is the new address recorded in the data directory, so a move that is interrupted is repeated.
-/// Everything on its lane.
+/// Announces this node's new address to other nodes until the metadata has it, both in the registration and, for a
+/// voter, in the voter set. Only then is the address recorded in the data directory, so an interrupted move is
+/// repeated. Everything runs on its lane.
 public final class AddressAnnouncer {
     private static final long ANNOUNCE_MS = 250;
     private static final long REVIEW_MS = 2_000;

@@ -21,12 +21,12 @@ import java.util.function.LongSupplier;
 /// When a node announces the very address that was stored for it, the cluster has stayed where it was, and no address
 /// is former any more. A copy never concludes that.
 ///
-/// No I/O. Any thread.
+/// No I/O. Thread-safe.
 public final class AddressBook {
     /// How long an announcement overrides the metadata. A node repeats it until the metadata has its new address.
     static final long ANNOUNCEMENT_MS = 10_000;
 
-    /// What the operator gave at this start.
+    /// The addresses that the operator configured for this start.
     ///
     /// @param listed the other nodes by id (`--cluster`)
     /// @param members addresses of nodes whose ids are not given (`--join`)
@@ -59,7 +59,7 @@ public final class AddressBook {
         this.clockMs = clockMs;
     }
 
-    /// Of a node that has never moved.
+    /// For a node whose address has never changed.
     public static AddressBook unmoved(NodeAddress self, LongSupplier clockMs) {
         return new AddressBook(self, Configured.NOTHING, List.of(), false, clockMs);
     }
@@ -84,7 +84,7 @@ public final class AddressBook {
         return former.contains(stored);
     }
 
-    /// A node of this cluster has said where it is.
+    /// Records the address that a node of this cluster has announced.
     public synchronized void onAnnounced(NodeAddress node) {
         if (node.nodeId() == self.nodeId()) return;
         if (former.contains(node)) {
@@ -103,7 +103,7 @@ public final class AddressBook {
         }
     }
 
-    /// Whom this node tells where it is: the nodes that it was given, and those that have announced themselves.
+    /// The nodes to announce this node's address to: the configured ones, and those that have announced themselves.
     synchronized Set<HostPort> audience() {
         Set<HostPort> audience = given.all();
         audience.removeIf(address -> !mayContact(address));

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a start finds out about its data directory: whether it has moved to another internal address, and which of the
-/// stored addresses may be used.
+/// Detects at startup whether the data directory has moved to another internal address, and which of the stored
+/// addresses may still be used.
 ///
 /// @param moved whether the cluster has yet to learn this node's address
 public record AddressChange(AddressBook addresses, boolean moved) {

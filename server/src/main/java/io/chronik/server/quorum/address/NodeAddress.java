@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /// The address of a node's internal listener; as text `ID@HOST:PORT`.
 public record NodeAddress(int nodeId, HostPort address) {
-    /// What `node` has registered for the listener of that name.
+    /// The address that `node` has registered for the listener of that name.
     public static Optional<NodeAddress> registered(NodeImage node, String listener) {
         return node.endpoints().stream()
                 .filter(endpoint -> endpoint.listener().equals(listener))

@@ -22,26 +22,25 @@ import org.apache.kafka.snapshot.RecordsSnapshotWriter;
 import org.apache.kafka.snapshot.Snapshots;
 import org.jspecify.annotations.Nullable;
 
-/// The directories of the metadata log inside a data directory, how they begin, and what the node remembers beside
-/// them.
+/// Initializes and opens the metadata part of a data directory, and persists the node's state beside it.
 ///
 ///     <dataDir>/directory.id                        until there is a cluster: the id that others may count on
 ///     <dataDir>/node.properties                     written last: what came before counts only with it
 ///     <dataDir>/metadata/__cluster_metadata-0/      segments, snapshots, epochs
 ///     <dataDir>/metadata/__cluster_metadata-0/quorum-state
 ///
-/// The founder of a cluster writes snapshot 0-0, which names the first voters, instead of a format step; a node that
-/// joins has an empty log and gets everything from the others. When a first start was interrupted before
-/// `node.properties` was there, the next one begins again.
+/// There is no format step. The node that bootstraps a cluster writes snapshot 0-0 with the initial voters. A node
+/// that joins starts with an empty log and fetches everything. If a first start is interrupted before
+/// `node.properties` is written, the next one starts over.
 ///
-/// Any thread; the monitor guards `properties` and the file.
+/// Thread-safe; the monitor guards `properties` and the file.
 public final class MetadataDirectory {
-    private static final String PROMISED_ID = "directory.id";
-    private static final String SNAPSHOT_OF_THE_BEGINNING = "00000000000000000000-0000000000.checkpoint";
+    private static final String PENDING_ID_FILE = "directory.id";
+    private static final String BOOTSTRAP_SNAPSHOT = "00000000000000000000-0000000000.checkpoint";
 
     private final Path dataDir;
     private @Nullable NodeProperties properties;
-    private @Nullable Uuid promised;
+    private @Nullable Uuid pendingId;
 
     public MetadataDirectory(Path dataDir) {
         this.dataDir = dataDir;
@@ -56,9 +55,9 @@ public final class MetadataDirectory {
         return log().resolve("quorum-state");
     }
 
-    /// Who the node is; empty when the directory is new.
+    /// Reads the node's identity. Empty if the directory is new.
     ///
-    /// @throws UnusableDataDirectory when the directory is another node's, or part of it is missing
+    /// @throws UnusableDataDirectory if the directory belongs to another node, or part of it is missing
     public synchronized Optional<NodeIdentity> identity(int nodeId) {
         Optional<NodeProperties> found = NodeProperties.read(dataDir, nodeId);
         if (found.isPresent() && !hasLog(found.get())) {
@@ -69,52 +68,51 @@ public final class MetadataDirectory {
         return found.map(NodeProperties::identity);
     }
 
-    /// The cluster that this directory belongs to, as far as [#identity] or what came after it has found; empty for a
-    /// new one.
+    /// The id of the directory's cluster, once [#identity], [#bootstrap] or [#join] has established it.
     public synchronized Optional<String> clusterId() {
         return Optional.ofNullable(properties).map(known -> known.identity().clusterId());
     }
 
-    /// The id that this directory has, or will have in its cluster: whoever founds that may write it down before this
-    /// node hears of it. On disk when it returns.
+    /// The directory's id. A new directory generates and persists it here, because the bootstrapping node may write
+    /// it into the voter set before this node has joined.
     public synchronized Uuid directoryId() {
         if (properties != null) return properties.identity().directoryId();
-        if (promised != null) return promised;
-        Path file = dataDir.resolve(PROMISED_ID);
+        if (pendingId != null) return pendingId;
+        Path file = dataDir.resolve(PENDING_ID_FILE);
         try {
             if (!Files.exists(file)) {
                 Files.createDirectories(dataDir);
                 NodeProperties.write(file, Uuid.randomUuid().toString());
             }
-            return promised = Uuid.fromString(Files.readString(file).strip());
+            return pendingId = Uuid.fromString(Files.readString(file).strip());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot use data directory " + dataDir + ": " + e, e);
         }
     }
 
-    /// Makes the node the first member of the new cluster `clusterId`, in which `others` vote too. The directory is
-    /// new.
+    /// Bootstraps the cluster `clusterId` in a new directory, with this node and `others` as voters.
     public synchronized NodeIdentity bootstrap(
             int nodeId, String clusterId, RaftSettings settings, List<BootstrapNode> others) {
         NodeIdentity identity = new NodeIdentity(clusterId, nodeId, directoryId());
-        begin(NodeProperties.ofFounder(identity), () -> writeFirstSnapshot(identity, settings, others));
+        initialize(NodeProperties.ofBootstrap(identity), () -> writeFirstSnapshot(identity, settings, others));
         return identity;
     }
 
-    /// Makes the node one of the cluster `clusterId`, which others know. The directory is new.
+    /// Initializes a new directory as a member of the existing cluster `clusterId`.
     public synchronized NodeIdentity join(int nodeId, String clusterId) {
         NodeIdentity identity = new NodeIdentity(clusterId, nodeId, directoryId());
-        begin(NodeProperties.ofJoining(identity), () -> {});
+        initialize(NodeProperties.ofJoining(identity), () -> {});
         return identity;
     }
 
-    /// Forgets the metadata, keeping the files for whoever wants to look, and goes on as a directory that nobody has
-    /// seen: it has no votes to give twice, and it joins its cluster anew.
+    /// Moves the metadata log aside, for inspection, and takes a new directory id. The node then rejoins its
+    /// cluster as a new one, so it cannot vote twice in an epoch.
     public synchronized NodeIdentity reset() {
         NodeIdentity old = known().identity();
         NodeIdentity identity = new NodeIdentity(old.clusterId(), old.nodeId(), Uuid.randomUuid());
         try {
-            // In this order: the log of an interrupted change is that of a directory without a vote.
+            // In this order, so that after a crash in between, the old log belongs to a directory without a
+            // vote.
             write(NodeProperties.ofJoining(identity).with(known().addresses()));
             Files.move(log(), log().resolveSibling(log().getFileName() + "." + old.directoryId()));
             Files.createDirectories(log());
@@ -125,7 +123,7 @@ public final class MetadataDirectory {
         return identity;
     }
 
-    /// Whether the cluster began with this directory, perhaps as its only node.
+    /// Whether this directory bootstrapped the cluster, possibly as its only node.
     public synchronized boolean bootstrapped() {
         return known().bootstrapped();
     }
@@ -134,7 +132,7 @@ public final class MetadataDirectory {
         return known().wasVoter();
     }
 
-    /// Remembers that this directory is a voter of the metadata quorum, for good.
+    /// Records permanently that this directory has been a voter of the metadata quorum.
     public synchronized void becameVoter() {
         if (!wasVoter()) rewrite(known().asVoter());
     }
@@ -144,7 +142,7 @@ public final class MetadataDirectory {
         return known().registeredEpoch();
     }
 
-    /// Remembers the node's epoch. On disk when it returns.
+    /// Persists the node's epoch before it returns.
     public synchronized void registered(long epoch) {
         if (epoch != registeredEpoch()) rewrite(known().registeredAt(epoch));
     }
@@ -153,12 +151,13 @@ public final class MetadataDirectory {
         return known().addresses();
     }
 
-    /// Remembers where this node is. On disk when it returns.
+    /// Persists the address history before it returns.
     public synchronized void recordAddresses(AddressHistory history) {
         if (!history.equals(addresses())) rewrite(known().with(history));
     }
 
-    /// The same for what the next start could find out again: it is written with the next registration.
+    /// Updates the address history in memory, for changes that the next start could detect again. It is persisted
+    /// with the next registration.
     public synchronized void noteAddresses(AddressHistory history) {
         properties = known().with(history);
     }
@@ -182,16 +181,16 @@ public final class MetadataDirectory {
         return known;
     }
 
-    private void begin(NodeProperties first, Runnable contents) {
+    private void initialize(NodeProperties first, Runnable contents) {
         try {
-            removeInterruptedBeginning();
+            removeInterruptedInitialization();
             Files.createDirectories(log());
             contents.run();
             for (Path directory : List.of(log(), dataDir.resolve("metadata"), dataDir))
                 NodeProperties.syncDirectory(directory);
             write(first);
-            Files.deleteIfExists(dataDir.resolve(PROMISED_ID));
-            promised = null;
+            Files.deleteIfExists(dataDir.resolve(PENDING_ID_FILE));
+            pendingId = null;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot use data directory " + dataDir + ": " + e, e);
         }
@@ -220,7 +219,8 @@ public final class MetadataDirectory {
         }
     }
 
-    /// A founder has a snapshot at any time, and a voter its votes; who only follows may have nothing yet.
+    /// A bootstrapping node always has a snapshot, and a voter has its quorum state. An observer may have nothing
+    /// yet.
     private boolean hasLog(NodeProperties found) {
         if (!Files.isDirectory(log())) return false;
         if (!found.bootstrapped()) return !found.wasVoter() || Files.exists(quorumState());
@@ -231,18 +231,18 @@ public final class MetadataDirectory {
         }
     }
 
-    /// Only what a first start writes is removed; anything more is somebody's metadata.
-    private void removeInterruptedBeginning() throws IOException {
+    /// Removes only what a first start writes. Anything else is real metadata and must be kept.
+    private void removeInterruptedInitialization() throws IOException {
         if (!Files.isDirectory(log())) return;
         try (DirectoryStream<Path> files = Files.newDirectoryStream(log())) {
             for (Path file : files) {
-                if (!file.getFileName().toString().startsWith(SNAPSHOT_OF_THE_BEGINNING)) {
+                if (!file.getFileName().toString().startsWith(BOOTSTRAP_SNAPSHOT)) {
                     throw new UnusableDataDirectory("there is a metadata log in " + log() + ", but no "
                             + NodeProperties.FILE_NAME + " in " + dataDir + "; restore that file from a backup");
                 }
             }
         }
-        Files.deleteIfExists(log().resolve(SNAPSHOT_OF_THE_BEGINNING));
+        Files.deleteIfExists(log().resolve(BOOTSTRAP_SNAPSHOT));
         try (DirectoryStream<Path> files = Files.newDirectoryStream(log())) {
             for (Path temporary : files) Files.delete(temporary);
         }

@@ -9,8 +9,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Closes the directory of the metadata log to other users of the machine, from the first user of the cluster on: what
-/// can be tried against his password is in there.
+/// Restricts the metadata directory to its owner as soon as the cluster has a SCRAM user, because the stored
+/// credentials would allow an offline attack on passwords.
 public final class MetadataDirectoryPermissions implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataDirectoryPermissions.class);
 
@@ -28,7 +28,7 @@ public final class MetadataDirectoryPermissions implements ImageListener {
         try {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         } catch (UnsupportedOperationException _) {
-            // A file system without these rights.
+            // The file system has no POSIX permissions.
         } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("directory", directory)

@@ -24,9 +24,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// The file `node.properties` at the top of the data directory: the node's [identity][NodeIdentity], and what it must
-/// remember of its part in the cluster. Its first version is written last of all that a first start writes: a directory
-/// without the file was never used.
+/// The file `node.properties` at the top of the data directory, with the node's [identity][NodeIdentity] and its
+/// persistent membership state. A first start writes this file last, so a directory without it has never been used.
 ///
 ///     version=2
 ///     cluster.id=4L6g3nShT-eMCtK--X86sw
@@ -38,18 +37,19 @@ import org.jspecify.annotations.Nullable;
 ///     internal.address=10.1.0.1:9093
 ///     former.addresses=1@10.0.0.1:9093,2@10.0.0.2:9093
 ///
-/// `founded`: whether this directory began the cluster; otherwise it joined one.
-/// `wasVoter`: it was a voter of the metadata quorum, so its votes count, and it never makes itself a voter again.
-/// `registeredEpoch`: the node's epoch as of its last registration; -1 before the first.
-/// `addresses`: see [AddressHistory]. Both keys are optional, and releases that do not know them ignore them.
+/// Version 1 supported only single nodes, so it implies `founded` and `was.voter`.
 ///
-/// Version 1 knew single nodes only: founded and voters.
+/// @param bootstrapped whether this directory bootstrapped the cluster instead of joining it (the key `founded`)
+/// @param wasVoter whether it has been a voter of the metadata quorum. If so, its votes count, and it never adds
+///     itself as a voter again
+/// @param registeredEpoch the node's epoch at its last registration, or -1 before the first
+/// @param addresses see [AddressHistory]. Both keys are optional, and releases that do not know them ignore them
 public record NodeProperties(
         NodeIdentity identity, boolean bootstrapped, boolean wasVoter, long registeredEpoch, AddressHistory addresses) {
     public static final String FILE_NAME = "node.properties";
     private static final int NEWEST_VERSION = 2;
 
-    static NodeProperties ofFounder(NodeIdentity identity) {
+    static NodeProperties ofBootstrap(NodeIdentity identity) {
         return new NodeProperties(identity, true, true, -1, AddressHistory.UNKNOWN);
     }
 
@@ -69,9 +69,9 @@ public record NodeProperties(
         return new NodeProperties(identity, bootstrapped, wasVoter, registeredEpoch, history);
     }
 
-    /// What is in `dataDir`; empty when the directory is new.
+    /// Reads the file in `dataDir`. Empty if the directory is new.
     ///
-    /// @throws UnusableDataDirectory when it belongs to another node, or the file can't be understood
+    /// @throws UnusableDataDirectory if it belongs to another node, or the file cannot be parsed
     public static Optional<NodeProperties> read(Path dataDir, int nodeId) {
         Path file = dataDir.resolve(FILE_NAME);
         if (!Files.exists(file)) return Optional.empty();
@@ -94,7 +94,7 @@ public record NodeProperties(
         }
     }
 
-    /// Writes the file: after this returns it is on disk, whole.
+    /// Replaces the file atomically and durably.
     void write(Path dataDir) throws IOException {
         String text = "# The identity of this data directory. Never edit or copy it.\n"
                 + "version=" + NEWEST_VERSION + "\n"
@@ -151,7 +151,7 @@ public record NodeProperties(
                     property(file, properties, "cluster.id"),
                     Integer.parseInt(property(file, properties, "node.id")),
                     Uuid.fromString(property(file, properties, "directory.id")));
-            if (version.equals("1")) return ofFounder(identity);
+            if (version.equals("1")) return ofBootstrap(identity);
             return new NodeProperties(
                     identity,
                     flag(property(file, properties, "founded")),

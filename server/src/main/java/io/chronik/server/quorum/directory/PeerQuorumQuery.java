@@ -9,7 +9,7 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.requests.DescribeQuorumResponse;
 
-/// Asks nodes about the metadata quorum, before this one takes part in it.
+/// Sends DescribeQuorum to other nodes, before this node has joined the quorum.
 public record PeerQuorumQuery(PeerNetwork network) implements StaleDiskCheck.QuorumQuery {
     private static final int TIMEOUT_MS = 1_000;
 

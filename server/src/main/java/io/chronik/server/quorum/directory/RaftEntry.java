@@ -8,8 +8,8 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 import org.jspecify.annotations.Nullable;
 
-/// A command and its bytes. It is encoded once, however often the library asks for its size, and decoded when somebody
-/// wants to know it: at a start the library reads the log once more than we do, for Raft's own records only.
+/// A command with its encoded bytes. It is encoded once, however often the library asks for its size. It is decoded
+/// lazily, because at startup the library scans the log an extra time, only for its own control records.
 public final class RaftEntry {
     private @Nullable Command command;
     private final byte[] bytes;
@@ -33,7 +33,7 @@ public final class RaftEntry {
         return bytes.length;
     }
 
-    /// Each record of the log is one command's bytes, nothing around them.
+    /// Each record of the log is exactly the bytes of one command.
     public static final class Serde implements RecordSerde<RaftEntry> {
         @Override
         public int recordSize(RaftEntry entry, ObjectSerializationCache cache) {

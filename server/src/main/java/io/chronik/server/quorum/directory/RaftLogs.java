@@ -6,7 +6,7 @@ import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.raft.ChronikRaftLog;
 import org.apache.kafka.raft.RaftLog;
 
-/// Opens the metadata log: the one place that says which implementation it is.
+/// Opens the metadata log. This is the only place that chooses its implementation.
 public final class RaftLogs {
     private RaftLogs() {}
 

@@ -28,8 +28,8 @@ import org.apache.kafka.raft.internals.KafkaRaftMetrics;
 import org.apache.kafka.raft.internals.RecordsIterator;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 
-/// What the metadata log on this disk says before the node takes part in anything: where it ends, and where the other
-/// voters were.
+/// What the local metadata log says before the node joins the quorum: its end offset, and the addresses of the
+/// other voters.
 public record RecoveredLog(long endOffset, List<NodeAddress> otherVoters) {
     private static final int READ_BYTES = 1 << 20;
 
@@ -65,7 +65,7 @@ public record RecoveredLog(long endOffset, List<NodeAddress> otherVoters) {
         }
     }
 
-    /// Where the other voters are, as the newest entry about them says. Reads the whole log.
+    /// The addresses of the other voters in the newest voter set. Reads the whole log.
     public static List<NodeAddress> otherVoters(RaftLog log, NodeIdentity self, String listener) {
         return voters(log, listener).stream()
                 .filter(voter -> voter.nodeId() != self.nodeId())

@@ -13,14 +13,14 @@ import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Whether this node's disk is older than it once was: a snapshot of it brought back, or a copy.
+/// Detects that this node's data directory has been rolled back, for instance by restoring a disk snapshot.
 ///
-/// Such a disk has forgotten entries that a majority rested on, and votes. The present leader of the metadata quorum
-/// remembers how far each voter was in its epoch; when that is more than there is, this directory gives up its seat:
-/// the node starts over, as a new directory, and becomes a voter again like any other new one.
+/// Such a directory has forgotten votes, and entries that a majority depended on. The leader of the metadata quorum
+/// remembers each voter's log end offset in the current epoch. If that is beyond the local log, the node gives up
+/// its vote: it takes a new directory id, and becomes a voter again like any new node.
 ///
-/// When no leader can be asked, nothing is known and the node starts as it is. The same holds for an older disk that
-/// comes back after the leader has changed, and for a founder whose operator names no other node.
+/// If no leader responds, the node starts unchanged. The check also misses a rollback if the leader has changed
+/// since, or if this node bootstrapped the cluster and is configured with no other node.
 public final class StaleDiskCheck {
     static final long TIMEOUT_MS = 1_000;
 
@@ -28,26 +28,26 @@ public final class StaleDiskCheck {
 
     private StaleDiskCheck() {}
 
-    /// Asks whoever listens at an address about the quorum. Who does not lead it says so.
+    /// Sends DescribeQuorum to an address. A node that is not the leader responds with an error.
     public interface QuorumQuery {
         CompletionStage<DescribeQuorumResponseData> send(HostPort voter);
     }
 
-    /// The identity that the node goes on with: `identity`, or a new one after starting over. Before the node takes
-    /// part in the quorum; blocks on the disk, and up to a second for the others.
+    /// Returns the identity to continue with: `identity`, or a new one if the directory is stale. Call it before
+    /// the node joins the quorum. Blocks on the disk, and for up to a second on other nodes.
     public static NodeIdentity check(
             NodeIdentity identity,
             MetadataDirectory directory,
             RaftSettings settings,
             AddressBook addresses,
-            QuorumQuery question) {
+            QuorumQuery query) {
         boolean knownAlone = directory.bootstrapped() && settings.bootstrap().isEmpty();
         if (knownAlone || !directory.wasVoter()) return identity;
         RecoveredLog log = RecoveredLog.read(identity, directory, settings);
         List<HostPort> voters = log.otherVoters().stream()
                 .flatMap(voter -> addresses.route(voter).stream())
                 .toList();
-        long once = once(identity, voters, question);
+        long once = once(identity, voters, query);
         if (once <= log.endOffset()) return identity;
         LOG.atError()
                 .addKeyValue("end", log.endOffset())
@@ -58,23 +58,23 @@ public final class StaleDiskCheck {
         return directory.reset();
     }
 
-    /// How far the log of this directory once was, as a leader remembers; -1 when nobody knows.
-    private static long once(NodeIdentity identity, List<HostPort> voters, QuorumQuery question) {
+    /// This directory's log end offset as a leader remembers it, or -1 if no node knows it.
+    private static long once(NodeIdentity identity, List<HostPort> voters, QuorumQuery query) {
         List<CompletableFuture<Long>> asked = new ArrayList<>();
         for (HostPort voter : voters) {
-            asked.add(question.send(voter)
+            asked.add(query.send(voter)
                     .toCompletableFuture()
-                    .thenApply(answer -> known(answer, identity))
+                    .thenApply(response -> known(response, identity))
                     .completeOnTimeout(-1L, TIMEOUT_MS, TimeUnit.MILLISECONDS)
                     .exceptionally(silent -> -1L));
         }
         return asked.stream().mapToLong(CompletableFuture::join).max().orElse(-1);
     }
 
-    /// What a leader knows of this directory; -1 for anybody else's answer.
-    static long known(DescribeQuorumResponseData answer, NodeIdentity identity) {
-        if (answer.errorCode() != 0) return -1;
-        return answer.topics().stream()
+    /// This directory's log end offset in a leader's response, or -1 for any other response.
+    static long known(DescribeQuorumResponseData response, NodeIdentity identity) {
+        if (response.errorCode() != 0) return -1;
+        return response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.errorCode() == 0)
                 .flatMap(partition -> partition.currentVoters().stream())

@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.directory;
 
-/// The data directory is not one that this node may use. The message is one line for the operator and says what to
-/// do; nothing on disk was changed.
+/// This node must not use the data directory, and has changed nothing in it. The message is one line that tells the
+/// operator what to do.
 public final class UnusableDataDirectory extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -7,7 +7,8 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/// How far this node's image is, and who waits for it to be further. Advanced by the Raft thread, asked by any.
+/// The index of the last applied metadata entry, with futures that wait for later ones. The Raft thread advances
+/// it, and any thread may read or wait.
 ///
 /// The monitor guards the queue; futures are completed outside of it.
 public final class AppliedIndex {
@@ -21,7 +22,7 @@ public final class AppliedIndex {
         return index;
     }
 
-    /// Completes when the image has `wanted`.
+    /// Completes when the entry `wanted` has been applied.
     public CompletableFuture<Void> reached(long wanted) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         synchronized (this) {

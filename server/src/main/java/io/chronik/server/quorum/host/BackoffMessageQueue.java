@@ -6,23 +6,25 @@ import org.apache.kafka.raft.RaftMessage;
 import org.apache.kafka.raft.RaftMessageQueue;
 import org.apache.kafka.raft.internals.BlockingMessageQueue;
 
-/// Messages for the Raft thread. A follower without a vote that hears no leader for longer than the fetch timeout asks
-/// for a message without waiting, again and again: the library forgets that such a follower can't begin an election.
-/// After a few questions in vain they wait a little, or a cluster without a majority would keep its other nodes busy.
+/// The message queue of the Raft thread, with a guard against busy polling.
 ///
-/// Polled by the Raft thread alone.
+/// An observer that has not heard from a leader for longer than the fetch timeout polls with a timeout of zero,
+/// because the library overlooks that it cannot start an election. After a few empty polls, this queue waits
+/// briefly. Otherwise a cluster without a majority would keep the CPUs of its observers busy.
+///
+/// Only the Raft thread polls it.
 final class BackoffMessageQueue implements RaftMessageQueue {
-    static final int IN_VAIN = 10;
+    static final int MAX_EMPTY_POLLS = 10;
     static final long WAIT_MS = 2;
 
     private final RaftMessageQueue messages = new BlockingMessageQueue();
-    private int inVain;
+    private int emptyPolls;
 
     @Override
     public Optional<QueueEntry> poll(long timeoutMs) {
-        boolean waits = timeoutMs <= 0 && inVain >= IN_VAIN;
+        boolean waits = timeoutMs <= 0 && emptyPolls >= MAX_EMPTY_POLLS;
         Optional<QueueEntry> message = messages.poll(waits ? WAIT_MS : timeoutMs);
-        inVain = timeoutMs > 0 || message.isPresent() ? 0 : inVain + 1;
+        emptyPolls = timeoutMs > 0 || message.isPresent() ? 0 : emptyPolls + 1;
         return message;
     }
 

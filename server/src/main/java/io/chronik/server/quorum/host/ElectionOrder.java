@@ -6,12 +6,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Whose turn it is when the metadata leader's process is gone.
+/// The order in which voters stand for election after the metadata leader's process has exited.
 ///
-/// Each voter comes to the same order by itself, so that they don't begin elections against each other. A voter that
-/// has heard the leader in its epoch refuses the first who asks, and not the second: so the first of the order waits
-/// nothing and the second a little. When that did not make a leader (the first had the newer log, say), the order is
-/// turned by one and tried again, but not at once: two elections at a time split the votes.
+/// Each voter computes the same order, so that they do not start competing elections. A voter that has heard from
+/// the leader in this epoch rejects the first candidate but not the second, so the first starts immediately and the
+/// second shortly after. If that elects no leader, for instance because the first had the newer log, the order is
+/// rotated by one and tried again after a pause. Two elections at once would split the votes.
 final class ElectionOrder {
     static final long PAUSE_MS = 200;
 
@@ -19,7 +19,7 @@ final class ElectionOrder {
     private int attempts;
     private long notBeforeMs;
 
-    /// Who may succeed `leader`, first of all first; empty when it is not yet time to try again.
+    /// The candidates to succeed `leader`, in order. Empty if it is too early to try again.
     synchronized List<Integer> next(Leader leader, int self, List<Integer> voters, long nowMs) {
         if (leader.equals(gone) && nowMs < notBeforeMs) return List.of();
         attempts = leader.equals(gone) ? attempts + 1 : 0;

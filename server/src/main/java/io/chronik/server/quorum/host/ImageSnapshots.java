@@ -16,8 +16,8 @@ import org.apache.kafka.snapshot.SnapshotWriter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes the image to disk every so many entries, on the background thread while the log goes on, and lets go of the
-/// log behind it. Owned by the Raft thread but for `written`.
+/// Periodically writes a snapshot of the image on the background thread, and then deletes the log that it replaces.
+/// Owned by the Raft thread, except for `written`.
 final class ImageSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(ImageSnapshots.class);
     private static final int BYTES_PER_APPEND = 1 << 20;
@@ -51,7 +51,7 @@ final class ImageSnapshots {
         lastTimestamp = snapshot.lastContainedLogTimestamp();
     }
 
-    /// Between two polls the image stands at the end of a batch, as the library wants it for a snapshot.
+    /// Between two polls the image is at a batch boundary, which the library requires for a snapshot.
     void afterPoll(AppliedImage applied) {
         if (written) {
             written = false;
@@ -71,7 +71,7 @@ final class ImageSnapshots {
         try {
             client.createSnapshot(id, timestamp).ifPresent(writer -> write(writer, image));
         } catch (RuntimeException e) {
-            // The log still has everything, so only the next start is slower; the next round tries again.
+            // The log still has everything, so only the next start is slower. The next snapshot will try again.
             LOG.atWarn()
                     .setCause(e)
                     .addKeyValue("index", image.appliedIndex())
@@ -94,7 +94,7 @@ final class ImageSnapshots {
         }
     }
 
-    /// Entries on their way into the snapshot, a batch of about a mebibyte at a time.
+    /// Collects entries and appends them to the snapshot in batches of about 1 MiB.
     private static final class Gathered {
         private final SnapshotWriter<RaftEntry> writer;
         private final List<RaftEntry> entries = new ArrayList<>();

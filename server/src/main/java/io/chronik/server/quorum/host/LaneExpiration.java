@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.raft.ExpirationService;
 
-/// The Raft library's time-outs, on the node's own timers.
+/// Runs the Raft library's timeouts on the node's own timers.
 record LaneExpiration(Lane lane) implements ExpirationService {
     @Override
     public <T> CompletableFuture<T> failAfter(long timeoutMs) {

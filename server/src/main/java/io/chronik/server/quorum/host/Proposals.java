@@ -14,8 +14,8 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.raft.errors.NotLeaderException;
 
-/// Proposals on their way: first waiting, because the library takes a limited number of bytes at once, then appended
-/// under an index, then committed and applied. All in one order.
+/// The proposals in progress, in order. Each one first waits, because the library accepts a limited number of bytes
+/// at a time. It is then appended at an index, and finally committed and applied.
 ///
 /// The monitor guards the queues; futures are completed outside of it.
 final class Proposals {
@@ -47,10 +47,11 @@ final class Proposals {
         this.client = client;
     }
 
-    /// The index of the last command, once it is committed and applied here; NOT_CONTROLLER when this node does not
-    /// lead in `epoch` (any more): then the commands may or may not be committed.
+    /// Completes with the index of the last command once it is committed and applied here. Fails with
+    /// NOT_CONTROLLER if this node is not, or no longer, the leader in `epoch`; the commands may then still be
+    /// committed.
     ///
-    /// @throws PolicyViolationException when one of them is larger than a batch may be; then nothing is proposed
+    /// @throws PolicyViolationException if one entry is larger than a batch may be; nothing is proposed then
     CompletableFuture<Long> add(int epoch, List<RaftEntry> entries) {
         for (RaftEntry entry : entries) {
             if (entry.sizeBytes() > PIECE_BYTES)
@@ -66,7 +67,7 @@ final class Proposals {
         return done;
     }
 
-    /// Hands over what fits.
+    /// Appends the waiting pieces that fit in the window.
     void pump() {
         List<Piece> refused = new ArrayList<>();
         synchronized (this) {
@@ -104,7 +105,7 @@ final class Proposals {
         pump();
     }
 
-    /// Nothing that was proposed before `epoch` will be answered any more.
+    /// Fails all proposals of epochs before `epoch`.
     void onEpoch(int epoch) {
         List<Piece> lost = new ArrayList<>();
         synchronized (this) {

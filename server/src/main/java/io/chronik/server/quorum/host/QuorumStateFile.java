@@ -14,13 +14,13 @@ import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.raft.generated.QuorumStateData;
 import org.apache.kafka.server.common.KRaftVersion;
 
-/// The epoch this node is in and whom it voted for there: on disk, whole, before the vote is answered.
+/// Persists this node's Raft epoch and vote, atomically and before it responds to the vote request.
 ///
 ///     crc32c int32 | version int16 | QuorumStateData, Kafka's message of that version
 ///     crc32c: of everything behind it.
 ///
-/// The library's own store writes the same as JSON; reading that takes a JSON library which nothing else on the way to
-/// the first answer needs.
+/// The library's own store writes the same data as JSON. Reading that would load a JSON library that startup does
+/// not otherwise need.
 record QuorumStateFile(Disk disk, Path path) implements QuorumStateStore {
     private static final int CRC_SIZE_BYTES = Integer.BYTES;
     private static final int HEADER_SIZE_BYTES = CRC_SIZE_BYTES + Short.BYTES;

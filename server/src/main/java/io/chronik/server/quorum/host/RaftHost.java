@@ -61,17 +61,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node's part in the metadata quorum: the one class that knows Kafka's Raft library.
+/// This node's member of the metadata quorum: it wraps Kafka's Raft client.
 ///
-/// Runs the library on one thread of its own, which writes the log, applies what is committed to the
-/// [image][AppliedImage] and tells the [follower][Events]. A second thread exists while a snapshot is written or old
-/// files are deleted. A node that can't write or apply its metadata must stop, so a failure on the Raft thread is
-/// fatal, unless the library only [rejected a peer's message][PeerMessageGuard].
+/// The client runs on a dedicated thread, which writes the log, applies committed commands to the
+/// [image][AppliedImage] and reports [leader changes][Events]. A second thread exists while a snapshot is written
+/// or old files are deleted. A node that cannot write or apply its metadata must stop, so a failure on the Raft
+/// thread is fatal, unless the library only [rejected a peer's message][PeerMessageGuard].
 public final class RaftHost implements MetadataLog, AutoCloseable {
-    /// What happens to the quorum, told on the Raft thread; must not block.
+    /// Called on the Raft thread; must not block.
     public interface Events {
-        /// A new epoch, or the leader of the present one is known. When this node leads, everything committed before is
-        /// applied. `leaderId` is -1 while there is none.
+        /// A new epoch has begun, or the leader of the current one has become known. If this node is the
+        /// leader, everything committed earlier has been applied. `leaderId` is -1 while there is no leader.
         void onLeader(int leaderId, int epoch);
     }
 
@@ -98,19 +98,20 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final Metrics metrics;
     private final AppliedIndex applied = new AppliedIndex();
     private final AtomicInteger correlationIds = new AtomicInteger();
-    private final ElectionOrder succession = new ElectionOrder();
+    private final ElectionOrder electionOrder = new ElectionOrder();
     private final PeerMessageGuard guard = new PeerMessageGuard(new BackoffMessageQueue(), this::role);
     private final Thread thread;
-    /// End of the log when this directory was first seen to be a voter; of the Raft thread, as the next one.
+    /// The log end offset when this directory was first seen to be a voter. Used on the Raft thread, like the next
+    /// field.
     private long voterSince = NEVER;
 
     private boolean remembered;
-    /// Kept because the library catches some of what its listener throws. Of the Raft thread.
+    /// Kept because the library swallows some exceptions of its listener. Used on the Raft thread.
     private @Nullable RuntimeException listenerFailure;
     private volatile Leader leader = new Leader(Leader.NONE, 0);
     private volatile Leader lastGone = leader;
 
-    /// Recovers the log, or fails; [start][#start] begins to take part.
+    /// Recovers the log, or throws. [start][#start] joins the quorum.
     public RaftHost(
             NodeIdentity identity,
             MetadataDirectory directory,
@@ -215,14 +216,14 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 .thenApply(transport::withCurrentAddresses);
     }
 
-    /// The last index found on the disk; -1: none.
+    /// The last index found on disk at startup, or -1 if the log was empty.
     public long recoveredIndex() {
         return recoveredIndex;
     }
 
-    /// The library itself notices only silence. So this node tells itself, in the leader's place, that the leader
-    /// leaves: that is what a leader which stops says, and it shortens the wait of this node to its turn in the
-    /// [succession][ElectionOrder]. A majority that still hears the leader refuses the election, whoever begins it.
+    /// The library detects a dead leader only at its fetch timeout. So this node sends itself an EndQuorumEpoch in
+    /// the leader's name, as a resigning leader would, which shortens its wait to its turn in the
+    /// [election order][ElectionOrder]. This is safe: a majority that still hears the leader rejects the election.
     @Override
     public void onLeaderGone(Leader gone) {
         LeaderAndEpoch present = client.leaderAndEpoch();
@@ -230,16 +231,16 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         if (gone.nodeId() == identity.nodeId() || !ChronikRaftClients.isVoter(client)) return;
         List<Integer> voters =
                 image.current().nodes().keySet().stream().filter(this::isVoter).toList();
-        List<Integer> candidates = succession.next(gone, identity.nodeId(), voters, time.milliseconds());
+        List<Integer> candidates = electionOrder.next(gone, identity.nodeId(), voters, time.milliseconds());
         if (candidates.isEmpty()) return;
-        // Without a majority this comes again with each attempt to reach the leader.
+        // Without a majority, this repeats with each attempt to reach the leader.
         var line = gone.equals(lastGone) ? LOG.atDebug() : LOG.atInfo();
         lastGone = gone;
         line.addKeyValue("leader", gone.nodeId())
                 .addKeyValue("epoch", gone.epoch())
                 .addKeyValue("candidates", candidates)
                 .log("the metadata leader's process has exited; starting an election");
-        EndQuorumEpochRequestData farewell = RaftUtil.singletonEndQuorumEpochRequest(
+        EndQuorumEpochRequestData resignation = RaftUtil.singletonEndQuorumEpochRequest(
                 log.topicPartition(),
                 identity.clusterId(),
                 gone.epoch(),
@@ -247,7 +248,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 candidates.stream()
                         .map(id -> ReplicaKey.of(id, ReplicaKey.NO_DIRECTORY_ID))
                         .toList());
-        var _ = handle(listener.value(), ApiKeys.END_QUORUM_EPOCH.latestVersion(), farewell);
+        var _ = handle(listener.value(), ApiKeys.END_QUORUM_EPOCH.latestVersion(), resignation);
     }
 
     @Override
@@ -276,12 +277,12 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         return Optional.of(new NoControllerDiagnosis(votes, addresses.isCopy(), relevant).text());
     }
 
-    /// The library's own measurements (`kafka_server_raftmetrics_…`).
+    /// The library's metrics (`kafka_server_raftmetrics_…`).
     public Metrics metrics() {
         return metrics;
     }
 
-    /// Leaves the quorum in order; what is committed is on disk in any case.
+    /// Leaves the quorum gracefully. Committed entries are on disk in any case.
     @Override
     public void close() {
         disk.close();
@@ -336,7 +337,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 + " on all nodes");
     }
 
-    /// That this directory is a voter counts once it can't be taken back any more.
+    /// Records that this directory is a voter once that voter set is committed.
     private void rememberVote() {
         if (remembered) return;
         if (!ChronikRaftClients.isVoter(client)) {
@@ -361,8 +362,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         }
     }
 
-    /// Where the leader is looked for: at the members that the operator named, who may have left since, and at the
-    /// voters of the time when this node stopped. A voter is also found by the leader, who only follows is not.
+    /// Where to look for the leader: at the configured members, which may have left since, and at the voters in the
+    /// local log. The leader contacts voters by itself, but not observers.
     private List<InetSocketAddress> bootstrap(RaftSettings settings) {
         Set<InetSocketAddress> members = new LinkedHashSet<>(settings.bootstrap());
         boolean alone = directory.bootstrapped() && members.isEmpty();
@@ -371,7 +372,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                     .map(NodeAddress::address)
                     .forEach(voter -> members.add(InetSocketAddress.createUnresolved(voter.host(), voter.port())));
         }
-        // The library wants one; this node asks itself in vain.
+        // The library needs at least one address. Asking this node itself is harmless.
         return members.isEmpty() ? List.of(settings.address()) : List.copyOf(members);
     }
 
@@ -393,9 +394,9 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 false);
     }
 
-    /// The library asks again and again whether it shall join, so the answer may change.
+    /// The library calls `autoJoin` repeatedly, so its result may change.
     private final class Quorum extends QuorumConfig {
-        /// Of the Raft thread.
+        /// Used on the Raft thread.
         private boolean joins;
 
         Quorum(RaftSettings settings) {
@@ -403,8 +404,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
             this.joins = settings.autoJoin();
         }
 
-        /// Who was a voter and is none has been removed, and stays so. A node whose number is a voter's has got
-        /// another disk: it first has that seat removed, and then takes one again.
+        /// A former voter has been removed on purpose, and stays out. A node whose id is already in the voter
+        /// set has a new disk: it first removes the old voter, then adds itself.
         @Override
         public boolean autoJoin() {
             if (directory.wasVoter()) return false;
@@ -413,7 +414,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         }
     }
 
-    /// Takes what the library delivers, on its thread.
+    /// Receives committed batches, snapshots and leader changes on the Raft thread.
     private final class CommitListener implements RaftClient.Listener<RaftEntry> {
         private final Events events;
 
@@ -452,7 +453,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
             }
         }
 
-        /// Snapshot 0-0 holds Raft's own records, nothing of ours.
+        /// Snapshot 0-0 holds only Raft's control records.
         @Override
         public void handleLoadBootstrap(SnapshotReader<RaftEntry> reader) {
             reader.close();
@@ -461,7 +462,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         @Override
         public void handleLeaderChange(LeaderAndEpoch known) {
             proposals.onEpoch(known.epoch());
-            // An epoch begins without a leader; that one is missing for long is told by who waits for it.
+            // Every epoch begins without a leader. Whatever waits for one reports a long absence.
             var line = known.leaderId().isPresent() ? LOG.atInfo() : LOG.atDebug();
             line.addKeyValue("leader", known.leaderId().orElse(Leader.NONE))
                     .addKeyValue("epoch", known.epoch())

@@ -9,12 +9,12 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.raft.Endpoints;
 
-/// The addresses that requests to the quorum name. The Raft library reads them on its own thread, where one that it
-/// can't read, such as a listener without a name, ends the node: so it reads them once before.
+/// Validates the endpoints in Raft requests before the library sees them. The library parses them on the Raft
+/// thread, where an invalid one, such as a listener without a name, would stop the node.
 final class RequestedEndpoints {
     private RequestedEndpoints() {}
 
-    /// Throws InvalidRequestException when the library can't read one, or when a leader has no address on `listener`.
+    /// @throws InvalidRequestException if an endpoint is invalid, or a leader has no address on `listener`
     static void check(ApiMessage request, ListenerName listener) {
         Endpoints endpoints;
         try {

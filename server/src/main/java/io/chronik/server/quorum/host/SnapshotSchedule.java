@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.host;
 
-/// When a node writes a snapshot of its image: once every `everyEntries`, and not at the same entries as its peers.
-/// All of them apply the same, and would all be busy at the same moment otherwise.
+/// Decides when a node writes a snapshot: once every `everyEntries`, at a phase that depends on the node id. All
+/// nodes apply the same entries, so without the phase they would all be busy at the same moment.
 record SnapshotSchedule(long everyEntries, long phase) {
     /// The fractional part of the golden ratio, of 2^32: multiples of it are spread evenly over the circle.
     private static final long GOLDEN = 0x9E3779B9L;

@@ -39,25 +39,25 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
-/// The log of the metadata quorum: a [PartitionLog] alone in its directory, and snapshots of what it has come to.
+/// The log of the metadata quorum: a [PartitionLog] in its own directory, plus snapshots.
 ///
-/// The library counts a leader's entries towards the majority before it flushes them. So nobody is told of an end
-/// that is not durable: whoever asks for it, or reads up to it, has it synced first. Without an append in between
-/// that costs nothing.
+/// The library counts a leader's entries towards the majority before it flushes them. So this log never reveals an
+/// end offset that is not durable: asking for the end offset, or reading up to it, syncs first. That is free if
+/// nothing was appended since the last sync.
 ///
-/// Owned by the Raft thread, but for what concerns snapshots, and the end, which the library tells to any thread.
-/// After a failed sync nothing more is appended; the node must stop.
+/// Owned by the Raft thread, except for the snapshot methods and the end offset, which the library reads from any
+/// thread. After a failed sync nothing more is appended, and the node must stop.
 public final class ChronikRaftLog implements RaftLog {
     private static final TopicIdPartition ID =
             new TopicIdPartition(Uuid.METADATA_TOPIC_ID, Topic.CLUSTER_METADATA_TOPIC_PARTITION);
 
-    /// The epoch of an empty log: nobody leads in it.
+    /// The epoch of an empty log, which never has a leader.
     private static final int NO_EPOCH = 0;
 
-    /// No segment begins by age, so no time is needed.
+    /// Segments never roll by age, so no clock is needed.
     private static final long NO_TIME = 0;
 
-    /// Of the leader epoch in a batch of version 2.
+    /// The position of the leader epoch in a v2 batch.
     private static final int EPOCH_OFFSET = Records.LOG_OVERHEAD;
 
     private static final int MAX_OPEN_FILES = 8;
@@ -79,11 +79,11 @@ public final class ChronikRaftLog implements RaftLog {
         this.highWatermark = log.view().startOffset();
     }
 
-    /// Opens the log in `directory`, recovering it first, or a new one.
+    /// Opens and recovers the log in `directory`, or creates it.
     ///
-    /// `segmentBytes`: size of a segment file. `retentionBytes`: of log and older snapshots together, that are
-    /// kept behind the newest snapshot for peers that lag. Throws [LogDamaged] when something is missing that no
-    /// snapshot holds.
+    /// `segmentBytes` is the size of a segment file. `retentionBytes` bounds the log and older snapshots that are
+    /// kept before the newest snapshot, for lagging peers. Throws [LogDamaged] if entries are missing that no
+    /// snapshot covers.
     public static ChronikRaftLog open(
             Disk disk, Path directory, int segmentBytes, long retentionBytes, LogThreads threads) {
         BackgroundExecutor background = threads.background("metadata-log-background");
@@ -108,7 +108,7 @@ public final class ChronikRaftLog implements RaftLog {
         return LogStoreOptions.defaults().forOneLog(MAX_OPEN_FILES, INDEX_CACHE_BYTES);
     }
 
-    /// A crash may have come between a snapshot and what it makes superfluous.
+    /// A crash may have happened after a snapshot was written, but before the log that it replaces was deleted.
     private void matchSnapshots(Path directory) {
         snapshots.forgetBelow(startOffset());
         truncateToLatestSnapshot();
@@ -152,8 +152,8 @@ public final class ChronikRaftLog implements RaftLog {
         };
     }
 
-    /// Bytes from a peer. The library takes a [CorruptRecordException] for a fetch that has failed; anything else
-    /// would stop the node.
+    /// The records come from a peer. The library treats a [CorruptRecordException] as a failed fetch; any other
+    /// exception would stop the node.
     @Override
     public synchronized LogAppendInfo appendAsFollower(Records records, int epoch) {
         ByteBuffer batches = upToEpoch(batches(records), epoch);
@@ -184,8 +184,8 @@ public final class ChronikRaftLog implements RaftLog {
         return batches.getLong(batches.position() + Records.OFFSET_OFFSET);
     }
 
-    /// Without a batch that is cut short, or is of an epoch that this replica has not heard of, and what is
-    /// behind it.
+    /// Drops everything from the first batch that is incomplete, or has an epoch that this replica does not know
+    /// yet.
     private static ByteBuffer upToEpoch(ByteBuffer batches, int epoch) {
         int at = batches.position();
         while (batches.limit() - at >= DefaultRecordBatch.RECORD_BATCH_OVERHEAD) {
@@ -215,7 +215,7 @@ public final class ChronikRaftLog implements RaftLog {
         dirty = false;
     }
 
-    // ---- What there is ----
+    // ---- Reads ----
 
     @Override
     public LogFetchInfo read(long startOffset, Isolation isolation, int maxBytes) {
@@ -275,7 +275,7 @@ public final class ChronikRaftLog implements RaftLog {
         EpochEnd end = view.endOf(epoch);
         if (end.equals(EpochEnd.UNDEFINED)) return new OffsetAndEpoch(view.endOffset(), lastEpoch(view));
         Optional<OffsetAndEpoch> earliest = snapshots.earliest();
-        // An epoch that ends where the log begins: it is the snapshot that knows the epoch before that.
+        // The epoch ends where the log starts, so only the snapshot knows the epoch before it.
         if (end.epoch() == epoch && earliest.isPresent() && earliest.get().offset() == end.endOffset()) {
             return earliest.get();
         }
@@ -338,7 +338,7 @@ public final class ChronikRaftLog implements RaftLog {
         if (valid.kind() != ValidOffsetAndEpoch.Kind.VALID) {
             throw new IllegalArgumentException("a snapshot up to " + id + ", where the log has " + valid);
         }
-        // A peer that begins with the snapshot fetches from there on.
+        // A peer that loads the snapshot continues to fetch from this offset.
         long baseOffset =
                 read(id.offset(), Isolation.COMMITTED, 1).startOffsetMetadata.offset();
         if (baseOffset != id.offset()) {
@@ -386,7 +386,8 @@ public final class ChronikRaftLog implements RaftLog {
         return possible && deleteBefore(id);
     }
 
-    /// What the snapshot makes superfluous goes; first the log's start is durable, so that nobody misses it.
+    /// Deletes what the snapshot replaces. The new log start offset is made durable first, so that recovery does
+    /// not miss the deleted entries.
     private boolean deleteBefore(OffsetAndEpoch id) {
         advanceStartOffset(id.offset());
         long freedBytes = log.deleteOldSegments(highWatermark, NO_TIME);
@@ -394,7 +395,7 @@ public final class ChronikRaftLog implements RaftLog {
         return freedBytes > 0 || forgotten > 0;
     }
 
-    /// Lets go of the oldest snapshots, and the log up to the next, while all together is too much.
+    /// Deletes the oldest snapshots, and the log up to the next one, while the total exceeds the retention size.
     @Override
     public synchronized boolean maybeClean() {
         boolean cleaned = false;

@@ -20,7 +20,7 @@ final class DiskSnapshotReader implements RawSnapshotReader, AutoCloseable {
     private final Disk.DiskFile file;
     private final long sizeBytes;
 
-    /// For the library, which reads a file of its own kind piece by piece.
+    /// Opened lazily for the library, which reads snapshots through Kafka's `FileRecords`.
     private @Nullable FileRecords records;
 
     private DiskSnapshotReader(OffsetAndEpoch id, Disk.DiskFile file, long sizeBytes) {

@@ -10,7 +10,7 @@ import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
-/// A snapshot that is being written, by one thread: in a file beside its place until it is whole and durable.
+/// Writes a snapshot to a temporary file, and renames it once it is complete and durable. Used by one thread.
 final class DiskSnapshotWriter implements RawSnapshotWriter {
     private final Disk disk;
     private final OffsetAndEpoch id;
@@ -29,7 +29,7 @@ final class DiskSnapshotWriter implements RawSnapshotWriter {
         this.onFrozen = onFrozen;
     }
 
-    /// Into `part`, which becomes `target`.
+    /// Writes to `part`, which is later renamed to `target`.
     static DiskSnapshotWriter create(Disk disk, Path part, Path target, OffsetAndEpoch id, Runnable onFrozen)
             throws IOException {
         return new DiskSnapshotWriter(disk, disk.open(part, true), target, id, onFrozen);
@@ -71,7 +71,8 @@ final class DiskSnapshotWriter implements RawSnapshotWriter {
         return frozen;
     }
 
-    /// The snapshot is durable, name included, before anybody sees it: what it replaces may then be deleted.
+    /// The snapshot and its name are durable before it becomes visible, because what it replaces may then be
+    /// deleted.
     @Override
     public void freeze() {
         checkNotFrozen();

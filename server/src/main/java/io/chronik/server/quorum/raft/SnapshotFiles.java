@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The snapshots in the directory of a Raft log, named as Kafka names them. Any thread: one may write a snapshot
+/// The snapshot files in a Raft log's directory, named as in Kafka. Thread-safe: one thread may write a snapshot
 /// while the Raft thread reads others.
 ///
 ///     <end offset>-<epoch>.checkpoint             complete and durable
@@ -33,7 +33,7 @@ final class SnapshotFiles implements AutoCloseable {
     private final Path directory;
     private final Executor background;
 
-    /// By what they are of; a reader is opened when it is asked for first.
+    /// By snapshot id. A reader is opened on first use.
     private final TreeMap<OffsetAndEpoch, Entry> complete = new TreeMap<>();
 
     private long partCount;
@@ -49,7 +49,7 @@ final class SnapshotFiles implements AutoCloseable {
         this.background = background;
     }
 
-    /// Finds what is there, and removes what was never completed or is to be deleted.
+    /// Lists the snapshots, and removes files that were never completed or are marked for deletion.
     static SnapshotFiles open(Disk disk, Path directory, Executor background) throws IOException {
         SnapshotFiles files = new SnapshotFiles(disk, directory, background);
         for (String name : disk.list(directory)) {
@@ -92,7 +92,7 @@ final class SnapshotFiles implements AutoCloseable {
         return sum;
     }
 
-    /// Empty when there is none of that id. The reader is good until the snapshot is forgotten.
+    /// Empty if there is no such snapshot. The reader is valid until the snapshot is forgotten.
     synchronized Optional<RawSnapshotReader> read(OffsetAndEpoch id) {
         Entry entry = complete.get(id);
         if (entry == null) return Optional.empty();
@@ -108,7 +108,7 @@ final class SnapshotFiles implements AutoCloseable {
         return Optional.of(reader);
     }
 
-    /// Of an id that is not there yet; it is there when the writer is frozen.
+    /// Starts a new snapshot, which becomes visible when the writer is frozen.
     synchronized RawSnapshotWriter create(OffsetAndEpoch id) {
         Path part = directory.resolve(Snapshots.filenameFromSnapshotId(id) + "-" + partCount++ + PART_SUFFIX);
         try {
@@ -118,12 +118,12 @@ final class SnapshotFiles implements AutoCloseable {
         }
     }
 
-    /// A complete snapshot is in the directory.
+    /// Registers a complete snapshot file.
     synchronized void add(OffsetAndEpoch id) {
         complete.putIfAbsent(id, new Entry());
     }
 
-    /// Those below `id` are not there any more; their files go later. Returns how many.
+    /// Forgets the snapshots before `id`, and deletes their files later. Returns how many there were.
     synchronized int forgetBefore(OffsetAndEpoch id) {
         List<OffsetAndEpoch> old = List.copyOf(complete.headMap(id).keySet());
         for (OffsetAndEpoch forgotten : old) {
@@ -133,7 +133,7 @@ final class SnapshotFiles implements AutoCloseable {
         return old.size();
     }
 
-    /// Those that end below `offset`.
+    /// Forgets the snapshots that end below `offset`.
     synchronized void forgetBelow(long offset) {
         for (OffsetAndEpoch id : ids()) {
             if (id.offset() >= offset) continue;

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A disk on which writes wait while it is full. For the Raft library, which ends the node for any exception: a leader
-/// that waits is replaced by a voter that has room, and a node that is alone goes on when there is some. Until
-/// [#close()], after which a full disk is told as by any other.
+/// A disk whose writes wait for space while it is full, instead of failing. The Raft library would stop the node on
+/// any exception. This way a stalled leader is replaced by a voter that has space, and a single node continues once
+/// space is freed. After [#close()], a full disk fails as usual.
 public final class WaitForSpaceDisk implements Disk, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WaitForSpaceDisk.class);
     private static final long PAUSE_MS = 200;
@@ -58,7 +58,7 @@ public final class WaitForSpaceDisk implements Disk, AutoCloseable {
         }
     }
 
-    /// Whoever waits fails.
+    /// Fails the writes that are waiting.
     @Override
     public void close() {
         closed.countDown();

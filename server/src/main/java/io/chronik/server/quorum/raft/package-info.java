@@ -1,5 +1,7 @@
-/// What Kafka's Raft library keeps on disk, on our own log and our own port to the disk. Start reading at
-/// [ChronikRaftLog][io.chronik.server.quorum.raft.ChronikRaftLog].
+/// The storage behind Kafka's Raft client: its log and snapshots, implemented with Chronik's own `PartitionLog` and
+/// `Disk`, so that they can run on a simulated disk.
+///
+/// Start reading at [ChronikRaftLog].
 @NullMarked
 package io.chronik.server.quorum.raft;
 

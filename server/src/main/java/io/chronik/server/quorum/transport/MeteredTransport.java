@@ -7,7 +7,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 
-/// Tells a meter of what the quorum asks of others, and of their answers.
+/// Reports the quorum's requests and their responses to a meter.
 public record MeteredTransport(RaftTransport transport, Meter meter) implements RaftTransport {
 
     /// Called on any thread.

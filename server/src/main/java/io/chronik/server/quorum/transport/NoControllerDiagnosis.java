@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 ///
 /// @param votes whether this node is a voter
 /// @param copy whether this data directory is a copy of a node that still runs
-/// @param contacts what became of the last request to each node that matters
+/// @param contacts the outcome of the last request to each relevant node
 public record NoControllerDiagnosis(boolean votes, boolean copy, List<Contact> contacts) {
     /// `nodeId` is negative where only the address is known.
     public record Contact(int nodeId, HostPort address, Outcome outcome) {}

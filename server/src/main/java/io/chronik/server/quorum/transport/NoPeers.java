@@ -9,7 +9,7 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 
-/// The network of a quorum of one: whoever is asked cannot be reached.
+/// The transport of a single-node quorum. Every request fails as unreachable.
 public final class NoPeers implements RaftTransport {
     private final ListenerName listener;
     private final AtomicInteger correlationIds = new AtomicInteger();

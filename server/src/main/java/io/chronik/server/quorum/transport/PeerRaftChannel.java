@@ -41,9 +41,10 @@ import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Raft's requests to other nodes, over their own connections.
+/// Sends Raft's requests to other nodes, over dedicated connections.
 ///
-/// It also tells the metadata log when the leader's process is gone. The library would only notice that it is silent.
+/// It also tells the metadata log when the leader's process has exited. The library would notice that only at its
+/// fetch timeout.
 public final class PeerRaftChannel implements RaftTransport {
     private final PeerNetwork network;
     private final ListenerName listener;
@@ -52,7 +53,7 @@ public final class PeerRaftChannel implements RaftTransport {
     private final Set<Node> watched = ConcurrentHashMap.newKeySet();
     private volatile @Nullable MetadataLog log;
 
-    /// `timeoutMs`: when a request is given up; the library gives up after as much.
+    /// `timeoutMs` is the request timeout, which should equal the library's.
     public PeerRaftChannel(PeerNetwork network, String listener, int timeoutMs) {
         this.network = network;
         this.listener = ListenerName.normalised(listener);
@@ -77,7 +78,9 @@ public final class PeerRaftChannel implements RaftTransport {
             return connection(destination)
                     .send(builder(request.data()), timeoutMs)
                     .thenApply(answer -> inbound(request, destination, answer));
-        } catch (IllegalArgumentException noAddress) { // Whoever adds a voter says where it is.
+        } catch (
+                IllegalArgumentException
+                        noAddress) { // The address came from an AddRaftVoter request, and may be invalid.
             return CompletableFuture.failedStage(noAddress);
         }
     }
@@ -92,8 +95,9 @@ public final class PeerRaftChannel implements RaftTransport {
         return new RaftResponse.Inbound(request.correlationId(), body, from);
     }
 
-    /// The library knows best where a node is: from the voters, or from who leads it. A new node has no image that says
-    /// so, and no voters. Addresses whose node it does not know yet get negative numbers, its own for each start.
+    /// Uses the library's address, which comes from the voter set or from the leader, because a new node has no
+    /// image to look it up in. The library gives negative ids to bootstrap addresses whose node it does not know
+    /// yet.
     private PeerConnection connection(Node destination) {
         PeerConnection connection = network.to(new HostPort(destination.host(), destination.port()), Purpose.RAFT);
         if (destination.id() >= 0 && watched.add(destination))
@@ -131,7 +135,7 @@ public final class PeerRaftChannel implements RaftTransport {
         return listener;
     }
 
-    /// The connections are the network's.
+    /// The peer network owns the connections.
     @Override
     public void close() {}
 }

@@ -6,7 +6,7 @@ import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.address.NodeAddress;
 
-/// How the Raft host reaches other nodes, where, and the clock by which it measures their silence.
+/// What the Raft host needs to reach other nodes: the transport, their addresses, and the clock for its timeouts.
 public record RaftPeers(RaftTransport transport, AddressBook addresses, LoadAwareClock clock) {
     /// For a quorum of one.
     public static RaftPeers none(int nodeId, RaftSettings settings) {

@@ -15,24 +15,25 @@ import org.apache.kafka.common.record.internal.TransferableRecords;
 import org.apache.kafka.common.record.internal.UnalignedMemoryRecords;
 import org.jspecify.annotations.Nullable;
 
-/// The records in answers of Raft: new metadata or a piece of a snapshot, never much.
+/// Copies the records of Raft responses into memory. They are new metadata or part of a snapshot, so they are
+/// small.
 public final class RaftRecords {
     private RaftRecords() {}
 
-    /// `answer` with records that are in memory, wherever the log has them.
-    public static ApiMessage inMemory(ApiMessage answer) {
-        return replaced(answer, RaftRecords::read);
+    /// `response` with its records read into memory.
+    public static ApiMessage inMemory(ApiMessage response) {
+        return replaced(response, RaftRecords::read);
     }
 
-    /// `answer` with records of its own: it may outlive the buffer that it was received in.
-    public static ApiMessage copied(ApiMessage answer) {
+    /// `response` with a copy of its records, so that it can outlive the receive buffer.
+    public static ApiMessage copied(ApiMessage response) {
         return replaced(
-                answer,
+                response,
                 records -> MemoryRecords.readableRecords(copy(read(records).buffer())));
     }
 
-    private static ApiMessage replaced(ApiMessage answer, UnaryOperator<BaseRecords> change) {
-        switch (answer) {
+    private static ApiMessage replaced(ApiMessage response, UnaryOperator<BaseRecords> change) {
+        switch (response) {
             case FetchResponseData fetch ->
                 fetch.responses()
                         .forEach(topic -> topic.partitions()
@@ -44,7 +45,7 @@ public final class RaftRecords {
                                         partition.setUnalignedRecords(replaced(partition.unalignedRecords(), change))));
             default -> {}
         }
-        return answer;
+        return response;
     }
 
     private static @Nullable BaseRecords replaced(@Nullable BaseRecords records, UnaryOperator<BaseRecords> change) {
@@ -78,7 +79,7 @@ public final class RaftRecords {
         return ByteBuffer.allocate(buffer.remaining()).put(buffer.duplicate()).flip();
     }
 
-    /// Takes what would go to a socket.
+    /// A channel that collects the bytes in a buffer.
     private record Sink(ByteBuffer buffer) implements TransferableChannel {
         @Override
         public boolean hasPendingWrites() {

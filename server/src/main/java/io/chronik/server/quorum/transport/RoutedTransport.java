@@ -24,7 +24,8 @@ import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.RaftUtil;
 
-/// Sends Raft's requests where the [AddressBook] says, and keeps what became of the last one to each node. Any thread.
+/// Sends Raft's requests to the addresses that the [AddressBook] chooses, and records the outcome of the last
+/// request to each node. Thread-safe.
 public final class RoutedTransport implements RaftTransport {
     private final RaftTransport transport;
     private final AddressBook addresses;
@@ -40,7 +41,7 @@ public final class RoutedTransport implements RaftTransport {
     public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
         Node wanted = request.destination();
         int id = wanted.id();
-        // Whoever adds a voter says where it is.
+        // The address came from an AddRaftVoter request, and may be invalid.
         if (AddressAnnouncements.node(0, wanted.host(), wanted.port()).isEmpty()) return transport.send(request);
         HostPort stored = new HostPort(wanted.host(), wanted.port());
         Optional<HostPort> route = id < 0
@@ -65,14 +66,16 @@ public final class RoutedTransport implements RaftTransport {
                 });
     }
 
-    /// The leader's own word on where it is. A node that replays an old part of the log would look elsewhere.
+    /// Records the address that the leader reports for itself. A node that replays an old part of the log would
+    /// otherwise look for it at an outdated address.
     private void onFetched(FetchResponseData response) {
         for (FetchResponseData.NodeEndpoint leader : response.nodeEndpoints())
             AddressAnnouncements.node(leader.nodeId(), leader.host(), leader.port())
                     .ifPresent(addresses::onAnnounced);
     }
 
-    /// This node's `response`, without a former address of the leader: a node with an empty disk would go there.
+    /// Removes a former address of the leader from this node's `response`, or a node with an empty disk would go
+    /// there.
     public ApiMessage withCurrentAddresses(ApiMessage response) {
         if (!(response instanceof FetchResponseData fetch)) return response;
         FetchResponseData.NodeEndpointCollection current = new FetchResponseData.NodeEndpointCollection();

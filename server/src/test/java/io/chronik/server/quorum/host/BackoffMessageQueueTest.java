@@ -14,7 +14,7 @@ class BackoffMessageQueueTest {
     @Test
     void whoAsksAgainAndAgainInVainWaits() {
         // Given
-        for (int i = 0; i < BackoffMessageQueue.IN_VAIN; i++)
+        for (int i = 0; i < BackoffMessageQueue.MAX_EMPTY_POLLS; i++)
             assertThat(queue.poll(0)).isEmpty();
 
         // When
