@@ -14,7 +14,7 @@ final class CommandFormat {
 
     /// The [metadata version][MetadataVersions] that `command` requires, in the form in which it is written. A
     /// release that adds a command, or a version of one, assigns it the next metadata version here.
-    static int level(Command command) {
+    static int requiredVersion(Command command) {
         if (command instanceof SecurityCommand) return MetadataVersions.SECURITY;
         return switch (version(command)) {
             case 1, 2 -> MetadataVersions.FIRST;

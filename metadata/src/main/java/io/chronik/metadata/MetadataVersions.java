@@ -25,7 +25,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short SECURITY = 3;
 
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, SECURITY), CommandFormat::level);
+            new MetadataVersions(new Supported(FIRST, SECURITY), CommandFormat::requiredVersion);
 
     /// The range of versions that a node supports.
     public record Supported(short oldest, short newest) {

@@ -131,12 +131,15 @@ final class Mutants {
                 mutant(
                         "a new process stands where the one before stood",
                         "NodeLifecycle",
-                        "NodeImage.State.FENCED, (elections, nodeId) -> elections.onRegistered(nodeId, heard));",
-                        "NodeImage.State.ACTIVE, (elections, nodeId) -> List.of());"),
+                        "withElections(new Command.AddNode(node), rule, process.nodeId())",
+                        "withElections(new Command.AddNode(new NodeImage(node.id(), epoch, node.directoryId(),"
+                                + " node.incarnationId(), node.endpoints(), node.rack(), NodeImage.State.ACTIVE,"
+                                + " node.draining(), node.reportedIndex(), node.metadataVersions())),"
+                                + " lostData ? rule : (elections, nodeId) -> List.of(), process.nodeId())"),
                 mutant(
                         "a proposal on an older basis is committed",
                         "AlterPartitions",
-                        "if (asked.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
+                        "if (requested.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
                         "",
                         126L),
                 mutant(
