@@ -1,6 +1,5 @@
 package io.chronik.groups.coordinator;
 
-import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.base.PatternSize;
 import io.chronik.coordinators.Coordinator;
@@ -56,15 +55,6 @@ public final class Groups {
     private final Coordinator<GroupShards> coordinator;
 
     /// `log` serves `__consumer_offsets` on node `nodeId`. Starts nothing.
-    public Groups(int nodeId, GroupSettings settings, CoordinatorLog log) {
-        this(
-                settings,
-                log,
-                CoordinatorThreads.of("group"),
-                ports -> KafkaGroupCoordinator.on(
-                        ports, nodeId, settings, Optional.empty(), MemoryPool.unlimited(MemoryKind.GROUPS)));
-    }
-
     /// `authorizer` says which of the topics that fit a pattern a member may know of. `memory` counts and
     /// limits what the groups take.
     public Groups(int nodeId, GroupSettings settings, CoordinatorLog log, Authorizer authorizer, MemoryPool memory) {

@@ -5,6 +5,7 @@ import io.chronik.coordinators.InMemoryCoordinatorLog;
 import io.chronik.groups.GroupsFeature;
 import io.chronik.groups.coordinator.GroupSettings;
 import io.chronik.groups.coordinator.Groups;
+import io.chronik.groups.coordinator.UnrestrictedGroups;
 import io.chronik.groups.monitoring.GroupTimelines;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
@@ -52,7 +53,7 @@ final class GroupServer implements AutoCloseable {
         Map<String, String> settings =
                 new HashMap<>(Map.of("group.initial.rebalance.delay.ms", "0", "offsets.topic.num.partitions", "3"));
         settings.putAll(properties);
-        groups = new Groups(InMemoryMetadata.NODE_ID, GroupSettings.of(settings), log);
+        groups = UnrestrictedGroups.on(InMemoryMetadata.NODE_ID, GroupSettings.of(settings), log);
         coordinators = new Coordinators(InMemoryMetadata.NODE_ID, metadata, _ -> log, _ -> {}, lanes.lane("groups"));
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
         GroupsFeature.register(

@@ -57,7 +57,7 @@ final class GroupNode implements AutoCloseable {
     }
 
     GroupNode(InMemoryCoordinatorLog log, Map<String, String> properties) {
-        this(log, new Groups(1, settings(properties), log));
+        this(log, UnrestrictedGroups.on(1, settings(properties), log));
     }
 
     GroupNode(InMemoryCoordinatorLog log, Map<String, String> properties, VirtualTime time) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// @param sessions fencing by the controller, a node's own isolation, and the sentinel
 /// @param quorum fetches, elections and requests of the metadata quorum
 /// @param replicas how long a follower may lag. Never extended, because `acks=all` waits for a follower meanwhile
-public record FailureClocks(LoadAwareClock sessions, LoadAwareClock quorum, LoadAwareClock replicas) {
+record FailureClocks(LoadAwareClock sessions, LoadAwareClock quorum, LoadAwareClock replicas) {
     static FailureClocks of(NodeSettings settings, LoadMonitor load) {
         return new FailureClocks(
                 load.clock(isAnySet(settings, "broker.session.timeout.ms", "chronik.node.disconnect.grace.ms")),

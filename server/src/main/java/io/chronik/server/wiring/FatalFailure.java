@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 
 /// Reports the first failure after which the node must not continue. The process must then end, and acknowledge
 /// nothing more. Any thread.
-public final class FatalFailure {
+final class FatalFailure {
     private static final Logger LOG = LoggerFactory.getLogger(FatalFailure.class);
 
     private final Consumer<Throwable> onFatal;

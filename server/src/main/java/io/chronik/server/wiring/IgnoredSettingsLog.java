@@ -11,14 +11,14 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /// Reports the dynamic settings of topics, groups and nodes that are stored but have no effect, once for each name.
 /// Belongs to the publisher of images.
-public final class IgnoredSettingsLog implements ImageListener {
+final class IgnoredSettingsLog implements ImageListener {
     private final KafkaConfigCatalog catalog = new KafkaConfigCatalog();
     /// Bounded by the catalog.
     private final Set<String> reported = new HashSet<>();
 
     private final Consumer<String> log;
 
-    public IgnoredSettingsLog(Consumer<String> log) {
+    IgnoredSettingsLog(Consumer<String> log) {
         this.log = log;
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /// Resolves the addresses of nodes. For this node, a client gets the advertised address, or else the address that
 /// it connected to. For other nodes it gets what they registered for the same listener. Nodes get the address of
 /// the internal listener.
-public final class ListenerAddresses implements AdvertisedAddress, PeerAddresses {
+final class ListenerAddresses implements AdvertisedAddress, PeerAddresses {
     private final int nodeId;
     private final MetadataService metadata;
     private final AddressBook book;
@@ -31,8 +31,7 @@ public final class ListenerAddresses implements AdvertisedAddress, PeerAddresses
     private final Map<String, Listener> listeners = new TreeMap<>();
 
     /// `internalPort`: the one that the internal listener has really got.
-    public ListenerAddresses(
-            int nodeId, MetadataService metadata, AddressBook book, Listeners listeners, int internalPort) {
+    ListenerAddresses(int nodeId, MetadataService metadata, AddressBook book, Listeners listeners, int internalPort) {
         this.book = book;
         this.nodeId = nodeId;
         this.metadata = metadata;
@@ -77,14 +76,14 @@ public final class ListenerAddresses implements AdvertisedAddress, PeerAddresses
     }
 
     /// Where to bind: an empty host stands for all addresses, which the JDK takes for the loopback.
-    public static InetSocketAddress toBind(HostPort address, int port) {
+    static InetSocketAddress toBind(HostPort address, int port) {
         return address.host().isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(address.host(), port);
     }
 
     /// What this node registers: of each listener the advertised address, or the one that it is bound to. Where that
     /// is "all addresses", `ownHost` says which of them the others should use. `boundPorts` has the port that each
     /// listener, the internal one too, really got.
-    public static List<NodeImage.Endpoint> toRegister(
+    static List<NodeImage.Endpoint> toRegister(
             Listeners listeners, Map<String, Integer> boundPorts, Supplier<String> ownHost) {
         List<NodeImage.Endpoint> endpoints = new ArrayList<>();
         for (Listener listener : listeners.clients()) endpoints.add(endpoint(listener, boundPorts, ownHost));

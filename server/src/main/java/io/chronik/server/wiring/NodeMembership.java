@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// Runs the [ClusterMember] of a real node, from registration to controlled shutdown. The node admits clients while
 /// the controller has it unfenced, and closes their connections while it may be partitioned from the cluster,
 /// because they would wait here in vain.
-public final class NodeMembership implements AutoCloseable, ControllerSession.Events {
+final class NodeMembership implements AutoCloseable, ControllerSession.Events {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
     /// How long a stop waits for other nodes to take over leadership.
     private static final long CONTROLLED_SHUTDOWN_MS = 5_000;

@@ -20,11 +20,11 @@ import org.apache.kafka.common.metrics.KafkaMetric;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the node's state for each scrape. It reports nothing before the node has a cluster, or while it stops.
-public final class NodeMetricsSource implements MetricsSource {
+final class NodeMetricsSource implements MetricsSource {
     private final NodeConfig config;
     private volatile @Nullable JoinedNode node;
 
-    public NodeMetricsSource(NodeConfig config) {
+    NodeMetricsSource(NodeConfig config) {
         this.config = config;
     }
 
@@ -33,12 +33,12 @@ public final class NodeMetricsSource implements MetricsSource {
     }
 
     /// The parts are about to close.
-    public void unbind() {
+    void unbind() {
         node = null;
     }
 
     /// The metadata that this node has, once it has a cluster.
-    public Optional<ClusterImage> image() {
+    Optional<ClusterImage> image() {
         return Optional.ofNullable(node).map(now -> now.metadata().image());
     }
 

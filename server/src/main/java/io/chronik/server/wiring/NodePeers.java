@@ -35,7 +35,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 ///
 /// Client load must not delay traffic between nodes. So the listener has its own limits, and everything except
 /// replica fetches runs on a dedicated event loop.
-public final class NodePeers implements AutoCloseable {
+final class NodePeers implements AutoCloseable {
     private static final long DRAIN_MS = 100;
     /// How long other nodes get to learn that the cluster now requires TLS.
     private static final long PATIENCE_MS = 10_000;
@@ -103,23 +103,23 @@ public final class NodePeers implements AutoCloseable {
     }
 
     /// The port that the internal listener has got.
-    public int port() {
+    int port() {
         return listener.address().getPort();
     }
 
-    public ImpersonationDispatcher impersonation() {
+    ImpersonationDispatcher impersonation() {
         return impersonation;
     }
 
-    public PeerNetwork network() {
+    PeerNetwork network() {
         return peers;
     }
 
-    public LoadMonitor load() {
+    LoadMonitor load() {
         return load;
     }
 
-    public FailureClocks clocks() {
+    FailureClocks clocks() {
         return clocks;
     }
 
@@ -134,25 +134,25 @@ public final class NodePeers implements AutoCloseable {
     }
 
     /// The node belongs to a cluster, and knows where the others are.
-    public void join(String cluster, PeerAddresses known) {
+    void join(String cluster, PeerAddresses known) {
         addresses = known;
         clusterId = Optional.of(cluster);
     }
 
     /// Replaces the outgoing connections with encrypted ones. Peers replace theirs themselves, because a connection
     /// that the other side closes looks like a crash. Those that are still plaintext after a while are closed.
-    public void encrypt() {
+    void encrypt() {
         peers.renew();
         clock().after(PATIENCE_MS, network::closePlaintextConnections);
     }
 
     /// From now on the internal listener serves `all`.
-    public void serve(Apis all) {
+    void serve(Apis all) {
         apis.serve(all);
     }
 
     /// Where this node's own internal listener is reached from here.
-    public static HostPort local(HostPort bind, int port) {
+    static HostPort local(HostPort bind, int port) {
         return new HostPort(bind.isWildcard() ? "127.0.0.1" : bind.host(), port);
     }
 

@@ -12,7 +12,7 @@ import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.replica.ReplicationThrottles;
 
 /// The partition replicas of a node, and the fetchers that replicate records from other nodes.
-public record NodeReplicas(
+record NodeReplicas(
         PartitionRegistry registry, NodeTopicSettings settings, ReplicationThrottles throttles, LateTransactions late) {
     private static final long HIGH_WATERMARKS_MS = 5_000;
     private static final long LOST_REPLICAS_MS = 2_000;

@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Chooses the address that a node registers when it listens on all interfaces and advertises none: the local
 /// address of its route to the other nodes.
-public final class OwnHost {
+final class OwnHost {
     /// Reserved for documentation (RFC 5737): the way there is the way to anywhere.
     private static final HostPort ANYWHERE = new HostPort("192.0.2.1", 9);
 
     private OwnHost() {}
 
     /// The address on the way to one of the cluster's other nodes, else on the way to anywhere, else loopback.
-    public static String of(ClusterConfig cluster, int nodeId) {
+    static String of(ClusterConfig cluster, int nodeId) {
         List<HostPort> ways = new ArrayList<>(cluster.members());
         cluster.initialVoters().forEach((id, address) -> {
             if (id != nodeId) ways.add(address);

@@ -10,14 +10,14 @@ import java.util.function.Supplier;
 /// registration, the recovery of its logs, and being unfenced.
 ///
 /// @param missingController the reason why there is no controller, if there is none
-public record ReadinessCheck(
+record ReadinessCheck(
         int nodeId,
         MetadataService metadata,
         PartitionRegistry registry,
         Supplier<Optional<String>> missingController,
         NodeMembership membership) {
 
-    public Optional<String> obstacle() {
+    Optional<String> obstacle() {
         int controller = metadata.controllerId();
         if (controller >= 0 && membership.isServing()) return Optional.empty();
         Optional<String> missing = missingController.get();

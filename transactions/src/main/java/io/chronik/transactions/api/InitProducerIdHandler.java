@@ -16,7 +16,7 @@ import org.apache.kafka.common.requests.InitProducerIdResponse;
 /// coordinator.
 ///
 /// @param ofTransactions handles the requests that have a transactional id
-public record InitProducerIdHandler(ProducerIds ids, ApiHandler ofTransactions) implements ApiHandler {
+record InitProducerIdHandler(ProducerIds ids, ApiHandler ofTransactions) implements ApiHandler {
     @Override
     public void handle(ClientRequest request) {
         CoordinatorRequest call = new CoordinatorRequest(request);

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /// Sends the markers of a transaction to the leaders of its partitions, on this node and on others, and retries
 /// until all of them have committed the marker. Any thread.
-public final class MarkerSender implements MarkerWriter {
+final class MarkerSender implements MarkerWriter {
     private static final Logger LOG = LoggerFactory.getLogger(MarkerSender.class);
     private static final int TIMEOUT_MS = 30_000;
     private static final long MIN_BACKOFF_MS = 20;
@@ -50,7 +50,7 @@ public final class MarkerSender implements MarkerWriter {
 
     private final AtomicLong givenUp = new AtomicLong();
 
-    public MarkerSender(
+    MarkerSender(
             int nodeId,
             Supplier<ClusterImage> image,
             MarkerAppends local,

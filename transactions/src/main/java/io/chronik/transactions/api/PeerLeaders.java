@@ -10,13 +10,13 @@ import org.apache.kafka.common.requests.AbstractResponse;
 
 /// Sends requests to partition leaders on other nodes. A leader that has vanished never responds, and its
 /// connection stays open, so a request is abandoned as soon as leadership changes. Any thread.
-public final class PeerLeaders {
+final class PeerLeaders {
     private static final long LOOK_MS = 100;
 
     private final PeerNetwork peers;
     private final Lane timers;
 
-    public PeerLeaders(PeerNetwork peers, Lane timers) {
+    PeerLeaders(PeerNetwork peers, Lane timers) {
         this.peers = peers;
         this.timers = timers;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Allocates producer ids from a block that the controller gave this node, and requests the next block when it runs
 /// out. The rest of a block is skipped after a restart.
-public final class ProducerIdBlock implements ProducerIds {
+final class ProducerIdBlock implements ProducerIds {
     private static final int MAX_WAITING = 10_000;
 
     private final int nodeId;
@@ -27,7 +27,7 @@ public final class ProducerIdBlock implements ProducerIds {
     private boolean allocating;
 
     /// `lane` owns the block.
-    public ProducerIdBlock(int nodeId, MetadataService metadata, Lane lane) {
+    ProducerIdBlock(int nodeId, MetadataService metadata, Lane lane) {
         this.nodeId = nodeId;
         this.metadata = metadata;
         this.lane = lane;

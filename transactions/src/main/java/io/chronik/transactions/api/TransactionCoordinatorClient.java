@@ -24,7 +24,7 @@ import org.apache.kafka.common.requests.AddPartitionsToTxnResponse;
 
 /// Asks the coordinator of a transactional id, on this node or another, to verify or add the partitions of a
 /// transaction. Any thread.
-public record TransactionCoordinatorClient(
+record TransactionCoordinatorClient(
         int nodeId, Transactions transactions, CoordinatorTopic topic, PeerLeaders peers, Lane timers)
         implements TransactionVerifier.Coordinators {
     private static final int TIMEOUT_MS = 10_000;

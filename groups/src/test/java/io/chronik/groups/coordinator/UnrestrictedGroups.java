@@ -1,0 +1,21 @@
+package io.chronik.groups.coordinator;
+
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryPool;
+import io.chronik.coordinators.CoordinatorLog;
+import io.chronik.coordinators.CoordinatorThreads;
+import java.util.Optional;
+
+/// Groups on real threads, without an authorizer or a memory limit.
+public final class UnrestrictedGroups {
+    private UnrestrictedGroups() {}
+
+    public static Groups on(int nodeId, GroupSettings settings, CoordinatorLog log) {
+        return new Groups(
+                settings,
+                log,
+                CoordinatorThreads.of("group"),
+                ports -> KafkaGroupCoordinator.on(
+                        ports, nodeId, settings, Optional.empty(), MemoryPool.unlimited(MemoryKind.GROUPS)));
+    }
+}
