@@ -19,8 +19,8 @@ public record NodeTls(InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, Ma
     /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
     /// listener with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's
     /// settings. Blocks on the disk.
-    public static NodeTls open(NodeConfig config, Lanes strands, CertificateMeter meter) throws InvalidKeysException {
-        KeyFileWatcher watch = new KeyFileWatcher(strands.lane("keys"), strands.workers(), meter);
+    public static NodeTls open(NodeConfig config, Lanes lanes, CertificateMeter meter) throws InvalidKeysException {
+        KeyFileWatcher watch = new KeyFileWatcher(lanes.lane("keys"), lanes.workers(), meter);
         Listener internal = config.listeners().internal();
         InterNodeTls nodes = new InterNodeTls(config.settings(), internal.name());
         boolean byFiles = internal.securityProtocol().equals("SSL");

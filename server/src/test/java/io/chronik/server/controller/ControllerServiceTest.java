@@ -42,7 +42,7 @@ class ControllerServiceTest {
     private final AppliedImage image = new AppliedImage(Runnable::run);
     private final ModelLog log = new ModelLog(image);
     /// The thread that decides about requests. While it is held, a decision is in progress.
-    private final VirtualTime.Strand decider = time.strand();
+    private final VirtualTime.PausableLane decider = time.pausableLane();
     private final ControllerService controller = new ControllerService(
             time.lane(),
             decider::execute,

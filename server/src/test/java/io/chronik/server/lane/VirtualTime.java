@@ -41,11 +41,11 @@ public final class VirtualTime {
     }
 
     /// A lane that whoever finds idle drains, as those of a node: an event runs inside the call that gave it.
-    public Strand strand() {
-        return new Strand();
+    public PausableLane pausableLane() {
+        return new PausableLane();
     }
 
-    public final class Strand implements Lane {
+    public final class PausableLane implements Lane {
         private final Queue<Runnable> waiting = new ArrayDeque<>();
         private boolean running;
         private boolean held;

@@ -30,7 +30,7 @@ class ControllerSessionTest {
     private static final SessionSettings NODE = settings(2_000);
 
     private final VirtualTime time = new VirtualTime();
-    private final VirtualTime.Strand lane = time.strand();
+    private final VirtualTime.PausableLane lane = time.pausableLane();
     private final ScriptedPeers peers = new ScriptedPeers(time.lane());
     private final ScriptedLog log = new ScriptedLog();
     private final List<String> told = new ArrayList<>();

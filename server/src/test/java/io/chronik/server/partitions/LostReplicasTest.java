@@ -60,7 +60,7 @@ class LostReplicasTest {
     private Life life;
 
     private final class Life implements DiskSyncer.Listener, AutoCloseable {
-        final Lanes strands = new Lanes((lane, failure) -> failures.add(failure));
+        final Lanes lanes = new Lanes((lane, failure) -> failures.add(failure));
         final FileLogStore store;
         final PartitionRegistry registry;
 
@@ -69,8 +69,8 @@ class LostReplicasTest {
             registry = new PartitionRegistry(
                     SELF,
                     store,
-                    strands::lane,
-                    strands.workers(),
+                    lanes::lane,
+                    lanes.workers(),
                     System::currentTimeMillis,
                     new TopicSettingsSource() {
                         @Override
@@ -100,7 +100,7 @@ class LostReplicasTest {
         public void close() {
             registry.close();
             store.close();
-            strands.close();
+            lanes.close();
         }
     }
 

@@ -39,7 +39,8 @@ class IsrProposalsTest {
     @BeforeEach
     void open() {
         node = new OneNode(directory);
-        proposals = new IsrProposals(OneNode.SELF, () -> 9, controller, node.time.strand(), ReplicationMeter.NONE);
+        proposals =
+                new IsrProposals(OneNode.SELF, () -> 9, controller, node.time.pausableLane(), ReplicationMeter.NONE);
     }
 
     @AfterEach

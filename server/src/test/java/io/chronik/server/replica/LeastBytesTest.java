@@ -75,7 +75,7 @@ class LeastBytesTest {
                 new ReadReplicas(OneNode.SELF, () -> image, false),
                 new LeaderHints(() -> image, (_, _) -> Optional.empty()),
                 new Random(1),
-                node.time.strand(),
+                node.time.pausableLane(),
                 new SilentMeter(),
                 ENOUGH,
                 ReadAuthorizer.ALL,

@@ -39,7 +39,7 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
     final VirtualTime time = new VirtualTime();
     final ManualSyncer syncer = new ManualSyncer();
     final Map<Integer, Partition> partitions = new TreeMap<>();
-    final Map<Integer, VirtualTime.Strand> lanes = new TreeMap<>();
+    final Map<Integer, VirtualTime.PausableLane> lanes = new TreeMap<>();
     final List<FetchPoint> points = new ArrayList<>();
     final List<IsrProposal> proposals = new ArrayList<>();
     final List<AppendOutcome> outcomes = new ArrayList<>();
@@ -50,7 +50,7 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
     }
 
     private Partition open(int index) {
-        VirtualTime.Strand lane = time.strand();
+        VirtualTime.PausableLane lane = time.pausableLane();
         lanes.put(index, lane);
         TopicIdPartition id = new TopicIdPartition(topicId, index, "topic");
         Partition partition = new Partition(
@@ -96,8 +96,8 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
         return MemoryRecords.withRecords(Compression.NONE, records);
     }
 
-    VirtualTime.Strand laneOf(int index) {
-        VirtualTime.Strand lane = lanes.get(index);
+    VirtualTime.PausableLane laneOf(int index) {
+        VirtualTime.PausableLane lane = lanes.get(index);
         if (lane == null) throw new IllegalStateException("no partition " + index);
         return lane;
     }

@@ -51,8 +51,8 @@ final class ReplicaCluster implements AutoCloseable {
     static final int NODES = 3;
 
     final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    final Lanes strands = new Lanes((lane, failure) -> failures.add(new AssertionError(lane, failure)));
-    final InMemoryNetwork network = new InMemoryNetwork(strands.lane("network")::execute);
+    final Lanes lanes = new Lanes((lane, failure) -> failures.add(new AssertionError(lane, failure)));
+    final InMemoryNetwork network = new InMemoryNetwork(lanes.lane("network")::execute);
     final Map<Integer, Node> nodes = new TreeMap<>();
     private final Map<TopicIdPartition, Assignment> assignments = new ConcurrentHashMap<>();
     private final Uuid topicId = Uuid.randomUuid();
@@ -78,12 +78,12 @@ final class ReplicaCluster implements AutoCloseable {
             this.id = id;
             this.store = FileLogStore.open(new FileDisk(), directory, LogStoreOptions.defaults(), this);
             var proposals = new IsrProposals(
-                    id, epoch::get, new Controller(), strands.lane("proposals of " + id), ReplicationMeter.NONE);
+                    id, epoch::get, new Controller(), lanes.lane("proposals of " + id), ReplicationMeter.NONE);
             this.fetchers = new ReplicaFetchers(
                     id,
                     epoch::get,
                     network.of(id),
-                    strands::lane,
+                    lanes::lane,
                     settings,
                     proposals,
                     ReplicationMeter.NONE,
@@ -93,7 +93,7 @@ final class ReplicaCluster implements AutoCloseable {
                     new ReplicaFetchHandler(
                             this::find,
                             () -> ClusterImage.EMPTY,
-                            strands::lane,
+                            lanes::lane,
                             new Random(id),
                             maxLagMs,
                             new ReplicationThrottle(_ -> {})));
@@ -119,7 +119,7 @@ final class ReplicaCluster implements AutoCloseable {
                     new Partition(
                             partition,
                             id,
-                            strands.lane(partition + " on node " + id),
+                            lanes.lane(partition + " on node " + id),
                             System::currentTimeMillis,
                             store.openOrCreate(partition, LogSettings.defaults(), 0),
                             store.syncer(),
@@ -272,6 +272,6 @@ final class ReplicaCluster implements AutoCloseable {
             }
             node.store.close();
         }
-        strands.close();
+        lanes.close();
     }
 }

@@ -48,7 +48,7 @@ class ReplicaFetcherTest {
                 LEADER,
                 () -> 9,
                 leader,
-                node.time.strand(),
+                node.time.pausableLane(),
                 ReplicaFetchSettings.defaults(),
                 ReplicationMeter.NONE,
                 throttle);

@@ -40,7 +40,7 @@ class ReplicaSessionTest {
     Path directory;
 
     private OneNode node;
-    private VirtualTime.Strand sessionLane;
+    private VirtualTime.PausableLane sessionLane;
     private ReplicaFetchHandler handler;
     private ClusterImage image = ClusterImage.EMPTY;
     private final ReplicationThrottle throttle = new ReplicationThrottle(_ -> {});
@@ -52,7 +52,7 @@ class ReplicaSessionTest {
     @BeforeEach
     void open() {
         node = new OneNode(directory);
-        sessionLane = node.time.strand();
+        sessionLane = node.time.pausableLane();
         handler = new ReplicaFetchHandler(
                 node::find, () -> image, _ -> sessionLane, new Random(1), OneNode.MAX_LAG_MS, throttle);
     }

@@ -105,7 +105,7 @@ class ReplicatedReadsTest {
                 new ReadReplicas(OneNode.SELF, () -> image, rackAware),
                 leaders,
                 new Random(1),
-                node.time.strand(),
+                node.time.pausableLane(),
                 new SilentMeter(),
                 1 << 20,
                 ReadAuthorizer.ALL,
