@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ConfigurationPageTest {
-    private static final String REWRITE = "chronik.docs.rewrite";
+    private static final String REWRITE = "golden.rewrite";
 
     @Test
     void thePageSaysWhatTheNodeDoes() throws IOException {

@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 
 class AuthorizationTableTest {
-    private static final String REWRITE = "chronik.docs.rewrite";
+    private static final String REWRITE = "golden.rewrite";
 
     /// APIs that Kafka's brokers serve and Chronik does not.
     private static final Set<ApiKeys> NOT_SERVED = EnumSet.of(
