@@ -1,6 +1,5 @@
 package io.chronik.server.membership;
 
-import io.chronik.server.config.DynamicQuorum;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.directory.BootstrapNode;
 import io.chronik.server.quorum.directory.UnusableDataDirectory;
