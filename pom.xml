@@ -22,11 +22,13 @@
     <module>replication</module>
     <module>metadata</module>
     <module>coordinators</module>
+    <module>schemas</module>
     <module>admin</module>
     <module>server</module>
     <module>groups</module>
     <module>transactions</module>
     <module>security</module>
+    <module>registry</module>
     <module>console</module>
     <module>junit</module>
     <module>simulator</module>
@@ -79,6 +81,8 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-schemas</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>${project.version}</version></dependency>
@@ -145,6 +149,32 @@
       <!-- The major version that Kafka's libraries need (ADR 0071). -->
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${jose4j.version}</version></dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>1.12.2</version>
+        <!-- Only Avro's container files use these. -->
+        <exclusions>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>7.2.2</version>
+        <!-- Only Wire's code generators use these. -->
+        <exclusions>
+          <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
+          <exclusion><groupId>com.palantir.javapoet</groupId><artifactId>javapoet</artifactId></exclusion>
+          <exclusion><groupId>com.squareup</groupId><artifactId>javapoet</artifactId></exclusion>
+          <exclusion><groupId>com.squareup</groupId><artifactId>kotlinpoet-jvm</artifactId></exclusion>
+          <exclusion><groupId>com.squareup</groupId><artifactId>kotlinpoet</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>4.36.2</version></dependency>
+      <dependency>
+        <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version>
+        <!-- Schemas and payloads are never YAML. -->
+        <exclusions>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.version}</version></dependency>

@@ -21,6 +21,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-registry</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-console</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

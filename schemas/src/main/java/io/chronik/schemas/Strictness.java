@@ -1,0 +1,10 @@
+package io.chronik.schemas;
+
+/// How closely a schema must follow its format's specification.
+public enum Strictness {
+    /// For new schemas.
+    STRICT,
+    /// For imported and stored schemas, which another registry may have accepted with flaws such as invalid Avro
+    /// defaults or names.
+    LENIENT
+}
