@@ -8,6 +8,9 @@ public final class SchemaLimits {
     /// The direct and indirect references of one schema.
     public static final int MAX_DEPENDENCIES = 1_000;
 
+    /// The size of one schema together with its direct and indirect references.
+    public static final int MAX_TOTAL_BYTES = 8 * MAX_SCHEMA_BYTES;
+
     /// The nesting of a schema's text, and of a payload.
     public static final int MAX_DEPTH = 100;
 
