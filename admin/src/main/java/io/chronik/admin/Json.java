@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class Json {
     private static final JsonFactory FACTORY = JsonFactories.create();
 
+    /// Valid JSON text that is written as a value, on one line.
+    public record Raw(String text) {}
+
     private Json() {}
 
     /// One line, without a line end.
@@ -59,6 +62,8 @@ public final class Json {
                 for (Object item : items) write(json, item);
                 json.writeEndArray();
             }
+            // Valid JSON has line ends only between its tokens.
+            case Raw(String text) -> json.writeRawValue(text.replace('\n', ' ').replace('\r', ' '));
             case Record data -> {
                 json.writeStartObject();
                 for (RecordComponent component : data.getClass().getRecordComponents()) {

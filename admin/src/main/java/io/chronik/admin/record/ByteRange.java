@@ -18,6 +18,11 @@ record ByteRange(byte[] array, int from, int to) {
         return new ByteRange(in.array(), from, from + size);
     }
 
+    static ByteRange of(String text) {
+        byte[] bytes = text.getBytes(UTF_8);
+        return new ByteRange(bytes, 0, bytes.length);
+    }
+
     int size() {
         return to - from;
     }

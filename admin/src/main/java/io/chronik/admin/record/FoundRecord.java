@@ -1,7 +1,11 @@
 package io.chronik.admin.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import io.chronik.admin.schema.Decoded;
+import io.chronik.admin.schema.RecordPart;
+import io.chronik.admin.schema.UsedSchema;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -32,7 +36,40 @@ public record FoundRecord(
 
     /// Has `text` if the bytes are UTF-8, and `base64` otherwise. `cut` means that it holds fewer than `size`
     /// bytes.
-    public record Payload(int size, Optional<String> text, Optional<String> base64, boolean cut) {
+    ///
+    /// If the bytes were decoded with a `schema`, `text` is JSON, and `cut` means that it holds fewer than
+    /// `decodedSize` bytes. `schemaError` says why bytes that seem to have a schema were not decoded.
+    public record Payload(
+            int size,
+            Optional<String> text,
+            Optional<String> base64,
+            boolean cut,
+            Optional<UsedSchema> schema,
+            Optional<String> schemaError,
+            Optional<Integer> decodedSize) {
+        public Payload(int size, Optional<String> text, Optional<String> base64, boolean cut) {
+            this(size, text, base64, cut, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        static @Nullable Payload of(@Nullable ByteRange run, Decoded decoded, int maxBytes) {
+            if (run == null) return null;
+            return switch (decoded) {
+                case Decoded.Plain _ -> of(run, maxBytes);
+                case Decoded.AsJson(String json, UsedSchema schema) ->
+                    requireNonNull(of(ByteRange.of(json), maxBytes)).decodedFrom(run.size(), schema);
+                case Decoded.Undecodable(String reason) ->
+                    requireNonNull(of(run, maxBytes)).withSchemaError(reason);
+            };
+        }
+
+        private Payload decodedFrom(int storedSize, UsedSchema used) {
+            return new Payload(storedSize, text, base64, cut, Optional.of(used), Optional.empty(), Optional.of(size));
+        }
+
+        private Payload withSchemaError(String reason) {
+            return new Payload(size, text, base64, cut, Optional.empty(), Optional.of(reason), Optional.empty());
+        }
+
         static @Nullable Payload of(@Nullable ByteRange run, int maxBytes) {
             if (run == null) return null;
             int shown = Math.min(run.size(), maxBytes);
@@ -76,7 +113,7 @@ public record FoundRecord(
     }
 
     /// The key, the value, and all headers together are each limited to `maxBytes`.
-    static FoundRecord of(int partition, RecordView record, int maxBytes) {
+    static FoundRecord of(int partition, RecordView record, int maxBytes, Decoding decoding) {
         List<Header> headers = new ArrayList<>();
         boolean more = record.anyHeader((name, value) -> {
             int left = maxBytes - (name.to() - record.headers().from()) - headers.size() * BYTES_PER_HEADER;
@@ -88,8 +125,8 @@ public record FoundRecord(
                 partition,
                 record.offset(),
                 record.timestamp(),
-                Payload.of(record.key(), maxBytes),
-                Payload.of(record.value(), maxBytes),
+                Payload.of(record.key(), decoding.decode(record, RecordPart.KEY), maxBytes),
+                Payload.of(record.value(), decoding.decode(record, RecordPart.VALUE), maxBytes),
                 headers,
                 more);
     }

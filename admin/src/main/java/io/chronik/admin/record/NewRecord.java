@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
+import io.chronik.admin.schema.RecordEncoders;
+import io.chronik.admin.schema.RecordPart;
+import io.chronik.admin.schema.RegistryClient;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import org.apache.kafka.common.header.Header;
@@ -15,6 +19,17 @@ import org.jspecify.annotations.Nullable;
 /// JSON. Other fields are ignored.
 public record NewRecord(@Nullable Integer partition, SimpleRecord record) {
     public static NewRecord of(JsonObject json, long nowMs) {
+        return of(json, nowMs, new RegistryClient(_ -> {
+            throw new Failure("a record with a schema cannot be produced here");
+        }));
+    }
+
+    /// Encodes a key or value that [names a schema][RecordEncoders].
+    public static NewRecord of(JsonObject json, long nowMs, RegistryClient client) {
+        return of(json, nowMs, new RecordEncoders(client));
+    }
+
+    public static NewRecord of(JsonObject json, long nowMs, RecordEncoders encoders) {
         Header[] headers = json.objects("headers").stream()
                 .map(header -> new RecordHeader(header.text("key"), bytes(header, "value")))
                 .toArray(Header[]::new);
@@ -23,7 +38,21 @@ public record NewRecord(@Nullable Integer partition, SimpleRecord record) {
                 json.number("partition", 0, Integer.MAX_VALUE)
                         .map(Long::intValue)
                         .orElse(null),
-                new SimpleRecord(nowMs, bytes(json, "key"), bytes(json, "value"), headers));
+                new SimpleRecord(
+                        nowMs,
+                        part(json, RecordPart.KEY, headers, encoders),
+                        part(json, RecordPart.VALUE, headers, encoders),
+                        headers));
+    }
+
+    private static byte @Nullable [] part(JsonObject json, RecordPart part, Header[] headers, RecordEncoders encoders) {
+        String name = part.field();
+        if (json.find(name).isEmpty() || !RecordEncoders.namesSchema(json, part)) return bytes(json, name);
+        if (!json.find(name + "Encoding").orElse("text").equals("text"))
+            throw new Failure("a " + name + " with a schema must be JSON; remove " + name + "Encoding");
+        boolean hasIdHeader =
+                Arrays.stream(headers).anyMatch(header -> header.key().equals(part.header()));
+        return encoders.encode(json, part, hasIdHeader);
     }
 
     private static byte @Nullable [] bytes(JsonObject json, String name) {

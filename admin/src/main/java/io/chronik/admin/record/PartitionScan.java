@@ -137,13 +137,15 @@ final class PartitionScan {
 
     /// `pinnedBytes` are the batches of this step that its matches still refer to.
     private boolean isMatch(RecordView record, ChunkReader batches, long pinnedBytes) {
-        unreportedBytes += record.sizeBytes();
+        RecordView readable =
+                query.filter().text().isEmpty() ? record : query.decoding().readable(record);
+        unreportedBytes += Math.max(record.sizeBytes(), readable.sizeBytes());
         if (unreportedBytes >= PROGRESS_BYTES) {
             unreportedBytes = 0;
             LargeDataException.check(pinnedBytes, budget);
             isLate = !budget.onProgress(stats.matchBytes + Math.max(pinnedBytes, batches.heldBytes()));
         }
-        return matcher.matches(record);
+        return matcher.matches(readable);
     }
 
     private ChunkReader read(long offset) {
@@ -154,7 +156,7 @@ final class PartitionScan {
     }
 
     private FoundRecord found(RecordView record) {
-        FoundRecord found = FoundRecord.of(log.partition(), record, query.shownBytes());
+        FoundRecord found = FoundRecord.of(log.partition(), record, query.shownBytes(), query.decoding());
         stats.matchBytes += found.heapBytes();
         return found;
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.TimestampType;
@@ -79,6 +80,20 @@ record RecordView(
 
     int sizeBytes() {
         return (key == null ? 0 : key.size()) + (value == null ? 0 : value.size()) + headers.size();
+    }
+
+    /// The value of the last header with this name; null if there is none.
+    @Nullable
+    ByteRange lastHeader(byte[] name) {
+        if (headers.size() <= name.length) return null;
+        ByteBuffer in = headers.buffer();
+        ByteRange last = null;
+        for (int left = ByteUtils.readVarint(in); left > 0; left--) {
+            ByteRange key = requireNonNull(ByteRange.next(in));
+            ByteRange value = ByteRange.next(in);
+            if (Arrays.equals(key.array(), key.from(), key.to(), name, 0, name.length)) last = value;
+        }
+        return last;
     }
 
     boolean anyHeader(HeaderTest test) {

@@ -21,7 +21,12 @@ public final class Search {
     /// @param backwards whether to return the newest records first
     /// @param limit the maximum number of records on a page
     /// @param shownBytes how many bytes of each key and value to return
-    public record Query(Filter filter, boolean backwards, int limit, int shownBytes) {}
+    public record Query(Filter filter, boolean backwards, int limit, int shownBytes, Decoding decoding) {
+        /// A query for the stored bytes.
+        public Query(Filter filter, boolean backwards, int limit, int shownBytes) {
+            this(filter, backwards, limit, shownBytes, Decoding.NONE);
+        }
+    }
 
     /// Offsets `[from, end)` of a partition.
     public record OffsetRange(PartitionSource log, long from, long end) {}
@@ -97,9 +102,14 @@ public final class Search {
 
     /// The record at `offset`, or the next one that can be found within the budget.
     public static Optional<FoundRecord> first(PartitionSource log, long offset, int shownBytes, Budget budget) {
+        return first(log, offset, shownBytes, budget, Decoding.NONE);
+    }
+
+    public static Optional<FoundRecord> first(
+            PartitionSource log, long offset, int shownBytes, Budget budget, Decoding decoding) {
         Page page = page(
                 List.of(new OffsetRange(log, offset, Long.MAX_VALUE)),
-                new Query(Filter.ALL, false, 1, shownBytes),
+                new Query(Filter.ALL, false, 1, shownBytes, decoding),
                 budget);
         if (page.tooLarge > 0)
             throw new Failure("the batch at offset " + offset

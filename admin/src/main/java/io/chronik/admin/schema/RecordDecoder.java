@@ -1,0 +1,89 @@
+package io.chronik.admin.schema;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.ParsedSchema;
+import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.protocol.RegistryResponse;
+import io.chronik.schemas.wire.Envelope;
+import io.chronik.schemas.wire.WireFormat;
+import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+
+/// Decodes keys and values in the wire format to JSON. It asks the registry only when a record seems to have a schema,
+/// and never fails: what it cannot decode is left as bytes. As thread-safe as the client's transport.
+public final class RecordDecoder {
+    /// Leaves every record as it is.
+    public static final RecordDecoder NONE = new RecordDecoder(
+            new RegistryClient(_ -> RegistryResponse.error(404, "decoding is off")), new SchemaCache(), () -> 0);
+
+    private final RegistryClient client;
+    private final SchemaCache cache;
+    private final LongSupplier nowMs;
+
+    public RecordDecoder(RegistryClient client, SchemaCache cache, LongSupplier nowMs) {
+        this.client = client;
+        this.cache = cache;
+        this.nowMs = nowMs;
+    }
+
+    /// @param header the value of the record's last [schema id header][RecordPart#header()], if it has one
+    public Decoded decode(String topic, RecordPart part, @Nullable ByteBuffer header, ByteBuffer data) {
+        // Registries start at id 1, and every small big-endian long would have id 0.
+        if (this == NONE || (header == null && WireFormat.prefixId(data) <= 0)) return Decoded.PLAIN;
+        Envelope envelope;
+        try {
+            envelope = WireFormat.read(header, data).orElseThrow();
+        } catch (InvalidPayloadException e) {
+            return new Decoded.Undecodable(String.valueOf(e.getMessage()));
+        }
+        return switch (lookUp(new SchemaCache.Key(part.subjectOf(topic), envelope.id()))) {
+            case SchemaCache.Lookup.Found found -> decode(envelope, found.schema());
+            // Keys are often binary numbers, for which an unknown id is no news.
+            case SchemaCache.Lookup.Miss miss
+            when miss.isUnknown() && part == RecordPart.KEY && header == null -> Decoded.PLAIN;
+            case SchemaCache.Lookup.Miss miss ->
+                new Decoded.Undecodable("schema " + envelope.id() + ": " + miss.reason());
+        };
+    }
+
+    private static Decoded decode(Envelope envelope, ParsedSchema schema) {
+        try {
+            Envelope.Body body = envelope.body(schema.type());
+            return new Decoded.AsJson(
+                    schema.codec(body.messagePath()).toJson(body.payload()),
+                    UsedSchema.of(schema.type(), envelope.id(), body.messagePath()));
+        } catch (InvalidPayloadException e) {
+            return new Decoded.Undecodable("does not match schema " + envelope.id() + ": " + e.getMessage());
+        }
+    }
+
+    private SchemaCache.Lookup lookUp(SchemaCache.Key key) {
+        SchemaCache.Lookup lookup = cache.get(key, nowMs.getAsLong());
+        if (lookup != null) return lookup;
+        try {
+            lookup = parse(client.source(key.subject(), client.schemaUsedFor(key.id(), key.subject())));
+        } catch (Failure | KafkaException e) {
+            int status = RegistryError.of(e).map(RegistryError::status).orElse(503);
+            if (status >= 500) return cache.onOutage(key, AdminResults.reason(e), nowMs.getAsLong());
+            boolean isUnknown = status == 404;
+            lookup = new SchemaCache.Lookup.Miss(isUnknown ? "not in the registry" : AdminResults.reason(e), isUnknown);
+        }
+        cache.put(key, lookup, nowMs.getAsLong());
+        return lookup;
+    }
+
+    private static SchemaCache.Lookup parse(SchemaSource source) {
+        long chars = source.text().length();
+        for (SchemaSource.Dependency dependency : source.dependencies())
+            chars += dependency.text().length();
+        try {
+            return new SchemaCache.Lookup.Found(RegistryClient.parse(source), chars);
+        } catch (Failure invalid) {
+            return new SchemaCache.Lookup.Miss(AdminResults.reason(invalid), false);
+        }
+    }
+}

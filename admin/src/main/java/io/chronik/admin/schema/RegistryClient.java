@@ -1,0 +1,277 @@
+package io.chronik.admin.schema;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.Json;
+import io.chronik.admin.JsonObject;
+import io.chronik.schemas.InvalidSchemaException;
+import io.chronik.schemas.ParsedSchema;
+import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.Strictness;
+import io.chronik.schemas.formats.SchemaParser;
+import io.chronik.schemas.protocol.RegistryRequest;
+import io.chronik.schemas.wire.SchemaId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/// The REST API of a schema registry, Chronik's or another. It has no state of its own. Every method throws a
+/// [Failure], whose cause is a [RegistryError] if the registry responded.
+///
+/// A version is a number or `latest`. For configs and modes, the empty subject stands for the whole registry.
+public final class RegistryClient {
+    public static final String LATEST = "latest";
+
+    private static final String ALL_CONTEXTS = ":*:";
+    private static final int SUBJECT_SOFT_DELETED = 40404;
+    private static final int VERSION_SOFT_DELETED = 40406;
+
+    private final RegistryCalls calls;
+
+    public RegistryClient(RegistryTransport transport) {
+        this.calls = new RegistryCalls(transport);
+    }
+
+    /// The contexts other than the default one, as prefixes such as `:.staging:`.
+    public List<String> contexts() {
+        return RegistryCalls.ifFound(() -> calls.paged(get("contexts"), RegistryJson::scalars))
+                .orElse(List.of())
+                .stream()
+                .filter(context -> !context.equals("."))
+                .map(context -> ":" + context + ":")
+                .toList();
+    }
+
+    /// The subjects of all contexts, sorted.
+    public List<String> subjects(boolean includeDeleted) {
+        RegistryRequest request = withDeleted(get("subjects"), includeDeleted);
+        Set<String> subjects = new TreeSet<>(calls.paged(request, RegistryJson::scalars));
+        // Not every registry lists all contexts by default, or understands the wildcard.
+        for (String context : contexts())
+            subjects.addAll(calls.paged(request.withParameter("subjectPrefix", context), RegistryJson::scalars));
+        return List.copyOf(subjects);
+    }
+
+    /// The latest version of each subject that starts with the prefix. The empty prefix covers all contexts.
+    public List<SchemaVersion> latestVersions(String subjectPrefix, boolean includeDeleted) {
+        RegistryRequest request = withDeleted(get("schemas"), includeDeleted)
+                .withParameter("subjectPrefix", subjectPrefix.isEmpty() ? ALL_CONTEXTS : subjectPrefix)
+                .withParameter("latestOnly", "true");
+        return calls.paged(
+                request,
+                body -> JsonObject.parseAll(body, Integer.MAX_VALUE).stream()
+                        .map(SchemaVersion::of)
+                        .toList());
+    }
+
+    public List<Integer> versions(String subject, boolean includeDeleted) {
+        return calls.paged(withDeleted(get("subjects", subject, "versions"), includeDeleted), RegistryJson::integers);
+    }
+
+    public SchemaVersion version(String subject, String version, boolean includeDeleted) {
+        return calls.call(
+                withDeleted(get("subjects", subject, "versions", version), includeDeleted),
+                RegistryClient::readVersion);
+    }
+
+    public Optional<SchemaVersion> findLatest(String subject) {
+        return RegistryCalls.ifFound(() -> version(subject, LATEST, false));
+    }
+
+    /// All versions of a subject, including the soft-deleted ones. Empty if there is no such subject.
+    public List<SchemaVersion> history(String subject) {
+        // Older registries do not mark a version as deleted. The live versions are listed last, so that one that is
+        // registered meanwhile is not mistaken for a deleted one.
+        List<Integer> all = RegistryCalls.ifFound(() -> versions(subject, true)).orElse(List.of());
+        Set<Integer> live =
+                Set.copyOf(RegistryCalls.ifFound(() -> versions(subject, false)).orElse(List.of()));
+        return all.stream()
+                .sorted()
+                .map(number -> version(subject, number.toString(), true).withDeleted(!live.contains(number)))
+                .toList();
+    }
+
+    /// @param subject selects the context of an id; may be empty
+    public SchemaDefinition schema(SchemaId id, String subject) {
+        RegistryRequest request = switch (id) {
+            case SchemaId.Guid(UUID guid) -> get("schemas", "guids", guid.toString());
+            case SchemaId.Id(int number) -> {
+                RegistryRequest byId = get("schemas", "ids", Integer.toString(number));
+                yield subject.isEmpty() ? byId : byId.withParameter("subject", subject);
+            }
+        };
+        return calls.call(request, body -> SchemaDefinition.of(JsonObject.parse(body)));
+    }
+
+    /// The schema of a record whose producer may or may not have used `subject`.
+    SchemaDefinition schemaUsedFor(SchemaId id, String subject) {
+        return RegistryCalls.ifFound(() -> schema(id, subject)).orElseGet(() -> schema(id, ""));
+    }
+
+    /// The ids of the schemas that refer to this version.
+    public List<Integer> referencedBy(String subject, int version) {
+        return calls.paged(
+                get("subjects", subject, "versions", Integer.toString(version), "referencedby"),
+                RegistryJson::integers);
+    }
+
+    /// Registers a schema, or returns the version that already has it.
+    public SchemaVersion register(String subject, SchemaDefinition definition, boolean normalize) {
+        RegistryRequest request = post(definition.fields(), "subjects", subject, "versions");
+        return calls.call(
+                normalize ? request.withParameter("normalize", "true") : request, RegistryClient::readVersion);
+    }
+
+    /// Registers a version with its own number, id and GUID. The subject must be in the mode `IMPORT`.
+    public SchemaVersion importVersion(SchemaVersion version) {
+        Map<String, Object> body = version.definition().fields();
+        body.put("version", version.version());
+        body.put("id", version.id());
+        body.put("guid", version.guid());
+        return calls.call(post(body, "subjects", version.subject(), "versions"), RegistryClient::readVersion);
+    }
+
+    /// @param version empty to check against the versions that a registration would be checked against
+    public CompatibilityResult check(String subject, Optional<String> version, SchemaDefinition definition) {
+        RegistryRequest request = version.isEmpty()
+                ? post(definition.fields(), "compatibility", "subjects", subject, "versions")
+                : post(definition.fields(), "compatibility", "subjects", subject, "versions", version.get());
+        return calls.call(request.withParameter("verbose", "true"), body -> {
+            JsonObject result = JsonObject.parse(body);
+            return new CompatibilityResult(
+                    result.text("is_compatible").equals("true"),
+                    RegistryJson.scalars(result.find("messages").orElse("")));
+        });
+    }
+
+    /// Deletes one version or all of them, and returns their numbers. A permanent deletion soft-deletes first.
+    public List<Integer> delete(String subject, Optional<String> version, boolean permanent) {
+        if (!permanent) return calls.call(deletion(subject, version), RegistryJson::integers);
+        // After the soft deletion, `latest` would be another version.
+        Optional<String> number = version.map(given -> given.matches("[0-9]+")
+                ? given
+                : Integer.toString(version(subject, given, false).version()));
+        try {
+            calls.call(deletion(subject, number));
+        } catch (Failure e) {
+            int code = RegistryError.of(e).map(RegistryError::code).orElse(0);
+            if (code != SUBJECT_SOFT_DELETED && code != VERSION_SOFT_DELETED) throw e;
+        }
+        return calls.call(deletion(subject, number).withParameter("permanent", "true"), RegistryJson::integers);
+    }
+
+    /// The whole config as JSON text.
+    ///
+    /// @param inherited whether to fall back to the context's and the registry's config
+    public Optional<String> config(String subject, boolean inherited) {
+        return RegistryCalls.ifFound(() -> calls.call(lookup("config", subject, inherited), body -> {
+            var _ = JsonObject.parse(body);
+            return body;
+        }));
+    }
+
+    public Optional<String> compatibility(String subject, boolean inherited) {
+        return config(subject, inherited).flatMap(body -> JsonObject.parse(body).find("compatibilityLevel"));
+    }
+
+    /// Changes the fields of the config that are in `json`.
+    public void updateConfig(String subject, String json) {
+        calls.call(setting("PUT", "config", subject).withBody(json));
+    }
+
+    public void setCompatibility(String subject, String level) {
+        updateConfig(subject, Json.line(Map.of("compatibility", level)));
+    }
+
+    /// Does nothing if the subject has no config of its own.
+    public void deleteConfig(String subject) {
+        var _ = RegistryCalls.ifFound(() -> calls.call(setting("DELETE", "config", subject), body -> body));
+    }
+
+    public Optional<String> mode(String subject, boolean inherited) {
+        return RegistryCalls.ifFound(() -> calls.call(
+                lookup("mode", subject, inherited),
+                body -> JsonObject.parse(body).text("mode")));
+    }
+
+    /// @param force allows the mode `IMPORT` although schemas exist
+    public void setMode(String subject, String mode, boolean force) {
+        calls.call(setting("PUT", "mode", subject)
+                .withParameter("force", Boolean.toString(force))
+                .withBody(Json.line(Map.of("mode", mode))));
+    }
+
+    /// Does nothing if the subject has no mode of its own.
+    public void deleteMode(String subject) {
+        var _ = RegistryCalls.ifFound(() -> calls.call(setting("DELETE", "mode", subject), body -> body));
+    }
+
+    /// Fetches the references of a schema in the default context.
+    public SchemaSource source(SchemaDefinition definition) {
+        return source("", definition);
+    }
+
+    /// Fetches the references of a schema, which are relative to the context of `subject`.
+    public SchemaSource source(String subject, SchemaDefinition definition) {
+        return ReferenceResolver.resolve(this, subject, definition);
+    }
+
+    public ParsedSchema parse(SchemaDefinition definition) {
+        return parse(source(definition));
+    }
+
+    /// Parses a schema as leniently as a registry may have.
+    public static ParsedSchema parse(SchemaSource source) {
+        try {
+            return SchemaParser.parse(source, Strictness.LENIENT);
+        } catch (InvalidSchemaException e) {
+            throw new Failure("invalid schema: " + e.getMessage(), e);
+        }
+    }
+
+    public String prettyText(SchemaDefinition definition) {
+        return prettyText("", definition);
+    }
+
+    /// The text for people to read and compare, or the stored text if the schema or a reference cannot be read.
+    public String prettyText(String subject, SchemaDefinition definition) {
+        try {
+            return parse(source(subject, definition)).prettyText();
+        } catch (Failure unreadable) {
+            return definition.text();
+        }
+    }
+
+    private static SchemaVersion readVersion(String body) {
+        return SchemaVersion.of(JsonObject.parse(body));
+    }
+
+    private static RegistryRequest get(String... path) {
+        return RegistryRequest.of("GET", path);
+    }
+
+    private static RegistryRequest post(Map<String, Object> body, String... path) {
+        return RegistryRequest.of("POST", path).withBody(Json.line(body));
+    }
+
+    private static RegistryRequest withDeleted(RegistryRequest request, boolean includeDeleted) {
+        return includeDeleted ? request.withParameter("deleted", "true") : request;
+    }
+
+    private static RegistryRequest deletion(String subject, Optional<String> version) {
+        return version.isEmpty()
+                ? RegistryRequest.of("DELETE", "subjects", subject)
+                : RegistryRequest.of("DELETE", "subjects", subject, "versions", version.get());
+    }
+
+    private static RegistryRequest lookup(String kind, String subject, boolean inherited) {
+        RegistryRequest request = setting("GET", kind, subject);
+        return inherited ? request.withParameter("defaultToGlobal", "true") : request;
+    }
+
+    private static RegistryRequest setting(String method, String kind, String subject) {
+        return subject.isEmpty() ? RegistryRequest.of(method, kind) : RegistryRequest.of(method, kind, subject);
+    }
+}

@@ -1,0 +1,83 @@
+package io.chronik.admin.schema;
+
+import io.chronik.schemas.ParsedSchema;
+import io.chronik.schemas.SchemaLimits;
+import io.chronik.schemas.wire.SchemaId;
+import java.util.LinkedHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Remembers parsed schemas and failed lookups, bounded in number and size. Thread-safe. What a lookup returns depends
+/// on the user's permissions, so users must not share a cache.
+public final class SchemaCache {
+    /// A revoked permission takes effect after this time.
+    static final long SCHEMA_TTL_MS = 60_000;
+
+    static final long MISS_TTL_MS = 5_000;
+
+    /// A registry that does not respond costs a timeout, so it is left alone for longer.
+    static final long OUTAGE_TTL_MS = 30_000;
+
+    /// Binary data that starts with a zero byte can name another id in every record. After this many misses for one
+    /// subject, its other ids are not looked up until the misses expire.
+    static final int MAX_MISSES = 20;
+
+    static final int MAX_ENTRIES = 1_000;
+    private static final long MAX_CHARS = SchemaLimits.MAX_TOTAL_BYTES;
+
+    /// The subject is part of the key, because the same id can name different schemas in different contexts.
+    record Key(String subject, SchemaId id) {}
+
+    sealed interface Lookup {
+        record Found(ParsedSchema schema, long chars) implements Lookup {}
+
+        /// @param isUnknown the registry does not have the schema, as opposed to not providing it
+        record Miss(String reason, boolean isUnknown) implements Lookup {}
+    }
+
+    private record Entry(Lookup lookup, long expiresMs) {
+        long chars() {
+            return lookup instanceof Lookup.Found found ? found.chars : 0;
+        }
+    }
+
+    private record Misses(int count, long expiresMs) {}
+
+    private final LinkedHashMap<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<String, Misses> missesBySubject = new LinkedHashMap<>();
+    private @Nullable Entry outage;
+    private long chars;
+
+    /// Returns null if the registry has to be asked.
+    synchronized @Nullable Lookup get(Key key, long nowMs) {
+        Entry entry = entries.get(key);
+        if (entry != null && nowMs < entry.expiresMs) return entry.lookup;
+        // Ids do not change their meaning, so an expired schema is better than none.
+        if (outage != null && nowMs < outage.expiresMs) return entry == null ? outage.lookup : entry.lookup;
+        if (entry != null && entry.lookup instanceof Lookup.Found) return null;
+        Misses misses = missesBySubject.get(key.subject);
+        if (misses == null || misses.count < MAX_MISSES || nowMs >= misses.expiresMs) return null;
+        return new Lookup.Miss("not looked up, because many other ids in this topic are not available either", true);
+    }
+
+    synchronized void put(Key key, Lookup lookup, long nowMs) {
+        Entry entry = new Entry(lookup, nowMs + (lookup instanceof Lookup.Found ? SCHEMA_TTL_MS : MISS_TTL_MS));
+        Entry replaced = entries.put(key, entry);
+        chars += entry.chars() - (replaced == null ? 0 : replaced.chars());
+        while (entries.size() > MAX_ENTRIES || (chars > MAX_CHARS && entries.size() > 1))
+            chars -= entries.pollFirstEntry().getValue().chars();
+        if (lookup instanceof Lookup.Miss) countMiss(key.subject, nowMs);
+    }
+
+    /// Records that the registry did not respond, and returns what to use for `key` meanwhile.
+    synchronized Lookup onOutage(Key key, String reason, long nowMs) {
+        outage = new Entry(new Lookup.Miss(reason, false), nowMs + OUTAGE_TTL_MS);
+        return entries.getOrDefault(key, outage).lookup;
+    }
+
+    private void countMiss(String subject, long nowMs) {
+        Misses misses = missesBySubject.get(subject);
+        if (misses == null || nowMs >= misses.expiresMs) misses = new Misses(0, nowMs + MISS_TTL_MS);
+        missesBySubject.put(subject, new Misses(misses.count + 1, misses.expiresMs));
+        if (missesBySubject.size() > MAX_ENTRIES) missesBySubject.pollFirstEntry();
+    }
+}
