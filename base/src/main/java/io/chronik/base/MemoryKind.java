@@ -10,6 +10,7 @@ public enum MemoryKind {
     TOKENS("tokens", "delegation tokens", 1, "Expire tokens"),
     GROUPS("groups", "groups, their members and offsets", 10, "Delete groups or offsets"),
     TRANSACTIONS("transactions", "transactional ids", 3, "Lower transactional.id.expiration.ms"),
+    SCHEMAS("schemas", "schemas and subjects", 10, "Delete subjects permanently"),
     PRODUCERS("producers", "idempotent producers", 5, "Reuse producers (idle ones are dropped after 5 minutes)"),
     FETCH_SESSIONS("fetch.sessions", "fetch sessions", 3, "Run fewer consumers"),
     INDEXES("indexes", "the indexes of active segments", 4, "Lower segment.bytes");

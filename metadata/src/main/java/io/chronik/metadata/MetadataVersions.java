@@ -24,8 +24,12 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// Credentials, ACLs, delegation tokens and quotas.
     public static final short SECURITY = 3;
 
+    /// Adds no command, but the schema registry's topic. An older node could not serve it as its leader, and would
+    /// let clients write to it.
+    public static final short SCHEMA_REGISTRY = 4;
+
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, SECURITY), CommandFormat::requiredVersion);
+            new MetadataVersions(new Supported(FIRST, SCHEMA_REGISTRY), CommandFormat::requiredVersion);
 
     /// The range of versions that a node supports.
     public record Supported(short oldest, short newest) {

@@ -7,6 +7,7 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.Partition.CoordinatorAppendResult;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
@@ -297,6 +298,10 @@ final class Leading implements ReplicaRole {
 
     private static Optional<FollowerCheck> rejected(Errors error) {
         return Optional.of(new FollowerCheck.Rejected(error));
+    }
+
+    List<Integer> maximalIsr() {
+        return progress.maximalIsr();
     }
 
     long lowWatermark() {

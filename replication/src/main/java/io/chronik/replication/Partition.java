@@ -7,6 +7,7 @@ import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.sync.DiskSyncer;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -223,6 +224,14 @@ public final class Partition {
         return replica.role() instanceof Leading leading
                 ? leading.lowWatermark()
                 : replica.log.view().startOffset();
+    }
+
+    /// The replicas from which the controller can cleanly elect the next leader: the ISR, and those that have been
+    /// proposed for it. Empty unless this replica leads in `leaderEpoch`.
+    public List<Integer> maximalIsr(int leaderEpoch) {
+        return replica.role() instanceof Leading leading && replica.assignment().leaderEpoch() == leaderEpoch
+                ? leading.maximalIsr()
+                : List.of();
     }
 
     /// Called periodically. Proposes an ISR change if a follower has lagged for too long or has caught up.

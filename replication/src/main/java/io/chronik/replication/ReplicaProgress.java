@@ -196,6 +196,13 @@ final class ReplicaProgress {
         return isr;
     }
 
+    /// The members of the committed ISR and of every proposed ISR that may still be committed.
+    List<Integer> maximalIsr() {
+        TreeSet<Integer> members = new TreeSet<>(isr);
+        open.forEach(proposal -> members.addAll(proposal.replicas()));
+        return List.copyOf(members);
+    }
+
     boolean hasEnoughInSync() {
         return isr.size() >= minInSync;
     }

@@ -7,6 +7,7 @@ import io.chronik.server.http.auth.UserDirectory;
 import io.chronik.server.http.auth.UserDirectory.User;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /// Lets HTTP clients authenticate as the cluster's SCRAM users and as the PLAIN users of the client listeners.
 record HttpUsers(NodeAuthenticator authenticator, RequestAuthorizer authorizer, Supplier<ClusterImage> image)
@@ -14,6 +15,16 @@ record HttpUsers(NodeAuthenticator authenticator, RequestAuthorizer authorizer, 
     @Override
     public boolean isAuthorizationEnabled() {
         return authorizer.isEnabled();
+    }
+
+    @Override
+    public Optional<KafkaPrincipal> authenticateClient(String name, String password) {
+        return authenticator.verifyClient(name, password);
+    }
+
+    @Override
+    public Optional<KafkaPrincipal> authenticateBearer(String token) {
+        return authenticator.verifyBearerToken(token);
     }
 
     @Override

@@ -8,7 +8,10 @@ import io.chronik.security.quota.ClientQuotas;
 import io.chronik.security.quota.ConnectionQuotas;
 import io.chronik.security.sasl.MetadataCredentialStore;
 import io.chronik.security.sasl.NodeAuthenticator;
+import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
@@ -25,6 +28,7 @@ import io.chronik.server.net.listener.ListenerSecurity;
 import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.server.tls.NodeTls;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.Authorizer;
@@ -90,6 +94,16 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
     @Override
     public Authorizer topicAuthorizer() {
         return authorizer.topicAuthorizer();
+    }
+
+    @Override
+    public ClientPermissions permissionsOf(Caller caller) {
+        return authorizer.permissionsOf(caller);
+    }
+
+    @Override
+    public CompletableFuture<Void> audit(Caller caller, AdminChange change) {
+        return authorizer.audit(caller, change);
     }
 
     @Override

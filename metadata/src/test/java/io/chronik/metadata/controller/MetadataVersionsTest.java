@@ -44,7 +44,7 @@ class MetadataVersionsTest {
         ClusterImage foundedByAnOldNode = registered(ClusterImage.EMPTY, 1, Supported.FIRST_ONLY);
 
         // Then
-        assertThat(MetadataVersions.finalized(founded)).isEqualTo(MetadataVersions.SECURITY);
+        assertThat(MetadataVersions.finalized(founded)).isEqualTo(MetadataVersions.SCHEMA_REGISTRY);
         assertThat(MetadataVersions.finalized(foundedByAnOldNode)).isEqualTo(MetadataVersions.FIRST);
         assertThat(MetadataVersions.finalized(registered(
                         registered(foundedByAnOldNode, 1, MetadataVersions.OF_THIS_RELEASE.supported()),

@@ -4,6 +4,7 @@ import io.chronik.base.Lane;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.Caller;
 import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.net.ClientRequest;
 import java.net.InetAddress;
@@ -45,6 +46,10 @@ public final class AuditLog {
 
     /// The sender of a request. `api` is the API's name, or the path of an HTTP request.
     public record Origin(KafkaPrincipal principal, InetAddress from, String clientId, String api) {
+        public static Origin of(Caller caller) {
+            return new Origin(caller.principal(), caller.address(), caller.clientId(), caller.api());
+        }
+
         public static Origin of(ClientRequest request) {
             return new Origin(
                     request.connection().principal(),
@@ -182,7 +187,7 @@ public final class AuditLog {
 
     /// Runs `then`, which must not throw, when all lines are written. Holding a response back until then bounds what
     /// waits here by the requests in flight.
-    void add(Origin origin, List<AdminChange> changes, Runnable then) {
+    public void add(Origin origin, List<AdminChange> changes, Runnable then) {
         if (changes.isEmpty()) then.run();
         else lane.execute(() -> writeNext(origin, changes.iterator(), then));
     }

@@ -9,9 +9,12 @@ import io.chronik.security.audit.AuditLog;
 import io.chronik.security.audit.AuditedRequest;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.RequestInterceptor;
+import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
+import io.chronik.server.authorization.Caller;
 import io.chronik.server.authorization.ChangeReader;
+import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.authorization.TopicLookup;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
@@ -113,6 +117,18 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
                             action.resourcePattern().resourceType(),
                             action.resourcePattern().name());
         });
+    }
+
+    /// The permissions of a caller whose request is not one of Kafka's APIs.
+    public ClientPermissions permissionsOf(Caller caller) {
+        return new CallerPermissions(caller, state, acls, audit);
+    }
+
+    /// Completes when the change has been written to the audit log.
+    public CompletableFuture<Void> audit(Caller caller, AdminChange change) {
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        audit.add(AuditLog.Origin.of(caller), List.of(change), () -> written.complete(null));
+        return written;
     }
 
     /// The authorizer for HTTP endpoints. `passwords` authenticates a user by name and password.

@@ -1,7 +1,9 @@
 package io.chronik.security.sasl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.chronik.base.Lazy;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.config.Printable;
 import io.chronik.server.config.NodeConfig;
@@ -11,6 +13,7 @@ import io.chronik.server.config.sasl.SaslListeners;
 import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.tls.InvalidKeysException;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +45,11 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
     /// The verifiers of the listeners whose JAAS configuration defines PLAIN users.
     private final List<PasswordVerifier> staticUsers = new CopyOnWriteArrayList<>();
 
+    /// The token validators of the listeners that offer OAUTHBEARER.
+    private final List<JwtValidator> bearerTokens = new CopyOnWriteArrayList<>();
+    /// Shared by all HTTP requests, because it caches the passwords that matched.
+    private final Lazy<PasswordVerifier> scramUsers;
+
     /// A user who has logged in to the console. `isValid` turns false when the user is deleted or its password
     /// changes.
     public record SignedIn(KafkaPrincipal principal, BooleanSupplier isValid) {}
@@ -51,6 +59,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
         this.decoys = new DecoyCredentials(credentials);
         this.meter = meter;
         new SecureRandom().nextBytes(passwordKey);
+        this.scramUsers = new Lazy<>(() -> new PasswordVerifier(Map.of(), credentials, decoys, threads, passwordKey));
     }
 
     /// Reads the listeners' SASL configuration and the local files that it names, so that a mistake fails the node's
@@ -90,9 +99,7 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
 
     /// Verifies the password of one of the cluster's SCRAM users, for HTTP. Can take several milliseconds.
     public Optional<KafkaPrincipal> verifyPassword(String user, String password) {
-        return new PasswordVerifier(Map.of(), credentials, decoys, threads, passwordKey)
-                .check(user, password)
-                .map(AuthenticatedUser::principal);
+        return scramUsers.get().check(user, password).map(AuthenticatedUser::principal);
     }
 
     /// Like [#verifyPassword], but also accepts the PLAIN users of all client listeners, for a console session.
@@ -106,6 +113,35 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
                 .map(principal -> new SignedIn(principal, () -> keys.equals(storedKeys(user))));
     }
 
+    /// Verifies the credentials of a program that sends them with every HTTP request: a delegation token's id and
+    /// HMAC, or the password of a PLAIN or SCRAM user.
+    public Optional<KafkaPrincipal> verifyClient(String user, String password) {
+        return credentials
+                .token(user)
+                .filter(token -> MessageDigest.isEqual(token.password().getBytes(UTF_8), password.getBytes(UTF_8)))
+                .map(CredentialStore.Token::owner)
+                .or(() -> staticUsers.stream()
+                        .flatMap(known -> known.check(user, password).stream())
+                        .map(AuthenticatedUser::principal)
+                        .findFirst())
+                .or(() -> verifyPassword(user, password));
+    }
+
+    /// Verifies a token that the OAUTHBEARER mechanism of some client listener would accept. May block while the
+    /// issuer's keys are fetched.
+    public Optional<KafkaPrincipal> verifyBearerToken(String token) {
+        for (JwtValidator validator : bearerTokens) {
+            try {
+                String name =
+                        validator.validate(token, System.currentTimeMillis()).principalName();
+                return Optional.of(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name));
+            } catch (InvalidTokenException invalid) {
+                LOG.atDebug().addKeyValue("reason", invalid.getMessage()).log("a bearer token is not valid");
+            }
+        }
+        return Optional.empty();
+    }
+
     private List<ByteBuffer> storedKeys(String user) {
         return Stream.of(ScramMechanism.values())
                 .flatMap(mechanism -> credentials.ofUser(mechanism, user).stream())
@@ -113,12 +149,14 @@ public final class NodeAuthenticator implements ImageListener, AutoCloseable {
                 .toList();
     }
 
-    private static SaslMechanism bearer(Bearer bearer) {
+    private SaslMechanism bearer(Bearer bearer) {
         JwksCache keys = new JwksCache(
                 new JwksEndpoint(bearer.keys(), bearer.keysTls()),
                 new JwksCache.Intervals(bearer.refreshMs(), bearer.retryMs(), bearer.maxRetryMs()),
                 () -> NANOSECONDS.toMillis(System.nanoTime()));
-        return new OAuthBearerMechanism(new JwtValidator(bearer, keys), System::currentTimeMillis);
+        JwtValidator validator = new JwtValidator(bearer, keys);
+        bearerTokens.add(validator);
+        return new OAuthBearerMechanism(validator, System::currentTimeMillis);
     }
 
     /// Closes the connections of users and tokens that have been deleted.

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 ///
 /// @param pathPrefix empty, or a path that starts with a slash and does not end with one
 public record HttpConfig(List<String> hosts, List<Subnet> trustedProxies, String pathPrefix) {
+    public static final String REGISTRY_LISTENER = "chronik.registry.listener";
     public static final String HOSTS = "chronik.http.hosts";
     public static final String TRUSTED_PROXIES = "chronik.http.trusted.proxies";
     public static final String PATH_PREFIX = "chronik.http.path.prefix";
@@ -68,6 +69,11 @@ public record HttpConfig(List<String> hosts, List<Subnet> trustedProxies, String
             problems.add(PATH_PREFIX + ": " + written + " is not a plain path, such as /kafka");
         if (!problems.isEmpty()) throw new ConfigProblem(problems);
         return new HttpConfig(settings.list(HOSTS), List.copyOf(proxies), prefix);
+    }
+
+    /// Whether the schema registry's own port always requires TLS: if it or the HTTP port starts with `https://`.
+    public static boolean isRegistryHttps(NodeSettings settings) {
+        return isHttps(settings) || settings.text(REGISTRY_LISTENER).orElse("").startsWith("https://");
     }
 
     /// Whether `chronik.http.listener` starts with `https://`.

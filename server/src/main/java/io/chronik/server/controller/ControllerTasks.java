@@ -3,6 +3,7 @@ package io.chronik.server.controller;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
@@ -83,6 +84,7 @@ final class ControllerTasks {
         tasks.add(new Task(DRAIN_MS, newest -> DrainPlan.next(newest, MAX_MOVES)));
         tasks.add(growth(Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.replication.factor", settings));
         tasks.add(growth(Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.replication.factor", settings));
+        tasks.add(growth(InternalTopics.SCHEMAS, "offsets.topic.replication.factor", settings));
         tasks.add(new Task(
                 INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));
         tasks.add(

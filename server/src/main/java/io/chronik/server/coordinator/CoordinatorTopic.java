@@ -2,10 +2,8 @@ package io.chronik.server.coordinator;
 
 import io.chronik.base.Lane;
 import io.chronik.coordinators.Coordinator;
-import io.chronik.coordinators.InternalTopic;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.MetadataService;
 import java.util.List;
 import java.util.Optional;
@@ -13,21 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.CoordinatorNotAvailableException;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
-import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The internal topic of a coordinator, created when a client first needs it. Concurrent requests wait for the same
 /// creation, so even a cluster's first FindCoordinator returns a coordinator that is ready. Any thread.
 public final class CoordinatorTopic {
-    private static final Logger LOG = LoggerFactory.getLogger(CoordinatorTopic.class);
+
     private static final CompletableFuture<Void> READY = CompletableFuture.completedFuture(null);
-    private static final int CREATE_TIMEOUT_MS = 15_000;
 
     /// How long a request may wait for partitions to load before it is told that they are loading.
     private static final long LOAD_PATIENCE_MS = 8_000;
@@ -92,9 +81,8 @@ public final class CoordinatorTopic {
     }
 
     private CompletableFuture<Void> prepare() {
-        return requiredVersion()
-                .raise()
-                .thenCompose(_ -> image().isPresent() ? READY : create())
+        return new InternalTopicCreator(metadata, coordinator().topic())
+                .ensureExists()
                 .thenCompose(_ -> patiently(started().thenCompose(_ -> loaded())));
     }
 
@@ -121,40 +109,5 @@ public final class CoordinatorTopic {
             loaded = loaded.thenCombine(coordinator().whenLoaded(partition), (_, _) -> null);
         }
         return loaded;
-    }
-
-    private CompletableFuture<Void> create() {
-        return metadata.submit(ControllerRequests.CREATE_TOPICS, creation()).handle((response, failure) -> {
-            Errors error =
-                    failure == null ? resultOf(response) : Errors.forException(CoordinatorRequest.causeOf(failure));
-            if (error == Errors.NONE || error == Errors.TOPIC_ALREADY_EXISTS) return null;
-            LOG.atWarn()
-                    .addKeyValue("topic", name)
-                    .addKeyValue("error", error)
-                    .log("A coordinator's topic could not be created");
-            throw new CoordinatorNotAvailableException(name + " could not be created: " + error);
-        });
-    }
-
-    private Errors resultOf(CreateTopicsResponseData response) {
-        CreatableTopicResult result = response.topics().find(name);
-        return result == null ? Errors.UNKNOWN_SERVER_ERROR : Errors.forCode(result.errorCode());
-    }
-
-    private CreateTopicsRequestData creation() {
-        InternalTopic topic = coordinator().topic();
-        int nodeCount = Math.max(1, (int) metadata.image().nodes().values().stream()
-                .filter(node -> !node.fenced())
-                .count()); // The controller places replicas on these only, and adds more when there are.
-        CreatableTopic created = new CreatableTopic()
-                .setName(name)
-                .setNumPartitions(topic.partitionCount())
-                .setReplicationFactor((short) Math.min(topic.replicationFactor(), nodeCount));
-        topic.configs()
-                .forEach((key, value) -> created.configs()
-                        .add(new CreatableTopicConfig().setName(key).setValue(value)));
-        CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(CREATE_TIMEOUT_MS);
-        request.topics().add(created);
-        return request;
     }
 }

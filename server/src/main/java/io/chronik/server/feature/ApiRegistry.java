@@ -1,10 +1,12 @@
 package io.chronik.server.feature;
 
 import io.chronik.server.api.ApiHandler;
+import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -14,12 +16,18 @@ public final class ApiRegistry {
     private final AuthorizationTable table;
     private final Map<ApiKeys, ApiHandler> forClients = new EnumMap<>(ApiKeys.class);
     private final Map<ApiKeys, ApiHandler> forNodes = new EnumMap<>(ApiKeys.class);
+    private final Map<Integer, ApiHandler> clientExtensions = new HashMap<>();
+    private final Map<Integer, ApiHandler> nodeExtensions = new HashMap<>();
     private boolean frozen;
 
     /// The handlers of all features, by API.
     ///
     /// @param forNodes those that the internal listener serves as well
-    public record Handlers(Map<ApiKeys, ApiHandler> forClients, Map<ApiKeys, ApiHandler> forNodes) {}
+    public record Handlers(
+            Map<ApiKeys, ApiHandler> forClients,
+            Map<ApiKeys, ApiHandler> forNodes,
+            ProtocolExtensions clientExtensions,
+            ProtocolExtensions nodeExtensions) {}
 
     public ApiRegistry(AuthorizationTable table) {
         this.table = table;
@@ -42,9 +50,30 @@ public final class ApiRegistry {
         forNodes.put(authorization.api(), handler);
     }
 
+    /// Serves a [protocol extension][ProtocolExtensions] on the client listeners. Every authenticated client reaches
+    /// `handler`, which must authorize the request itself.
+    public void addExtension(int tag, ApiHandler handler) {
+        register(clientExtensions, tag, handler);
+    }
+
+    /// Serves a [protocol extension][ProtocolExtensions] to other nodes only.
+    public void addInterBrokerExtension(int tag, ApiHandler handler) {
+        register(nodeExtensions, tag, handler);
+    }
+
+    private void register(Map<Integer, ApiHandler> extensions, int tag, ApiHandler handler) {
+        if (frozen) throw new IllegalStateException("tag " + tag + " must be registered during the install phase");
+        if (extensions.putIfAbsent(tag, handler) != null)
+            throw new IllegalArgumentException("tag " + tag + " is registered twice");
+    }
+
     /// Ends registration. The node calls this after the install phase.
     public Handlers freeze() {
         frozen = true;
-        return new Handlers(Collections.unmodifiableMap(forClients), Collections.unmodifiableMap(forNodes));
+        return new Handlers(
+                Collections.unmodifiableMap(forClients),
+                Collections.unmodifiableMap(forNodes),
+                new ProtocolExtensions(clientExtensions),
+                new ProtocolExtensions(nodeExtensions));
     }
 }

@@ -14,7 +14,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Serves a [Router] on a port.
+/// Serves an [HttpApi], usually the [Router], on a port.
 ///
 /// It handles what depends on how clients reach the port: it finds the real client behind trusted proxies, removes the
 /// configured path prefix, and decides whether the requested host name is safe.
@@ -22,26 +22,36 @@ public final class HttpServer implements AutoCloseable {
     private final HostCheck hosts;
     private final TrustedProxies proxies;
     private final String pathPrefix;
-    private final Router router;
+    private final HttpApi api;
     private final HttpPort port;
 
     private HttpServer(
-            InetSocketAddress address, Encryption encryption, NetworkMeter metrics, HttpConfig config, Router router)
+            InetSocketAddress address, Encryption encryption, NetworkMeter metrics, HttpConfig config, HttpApi api)
             throws BindFailure {
         List<String> names = new ArrayList<>(config.hosts());
         names.add(address.getHostString());
         this.hosts = new HostCheck(names);
         this.proxies = new TrustedProxies(config.trustedProxies());
         this.pathPrefix = config.pathPrefix();
-        this.router = router;
-        this.port = HttpPort.open(address, HttpPort.Limits.DEFAULTS, encryption, metrics, this::respond);
+        this.api = api;
+        this.port = HttpPort.open(address, HttpPort.Limits.DEFAULTS, encryption, metrics, new HttpPort.Handler() {
+            @Override
+            public Response respond(Request request) {
+                return HttpServer.this.respond(request);
+            }
+
+            @Override
+            public Response reject(HttpError error, String target) {
+                return HttpServer.this.reject(error, target);
+            }
+        });
     }
 
     /// Binds the port and starts to serve. Port 0 picks a free one.
     public static HttpServer start(
-            InetSocketAddress address, Encryption encryption, NetworkMeter metrics, HttpConfig config, Router router)
+            InetSocketAddress address, Encryption encryption, NetworkMeter metrics, HttpConfig config, HttpApi api)
             throws BindFailure {
-        return new HttpServer(address, encryption, metrics, config, router);
+        return new HttpServer(address, encryption, metrics, config, api);
     }
 
     public InetSocketAddress address() {
@@ -60,14 +70,18 @@ public final class HttpServer implements AutoCloseable {
                     received.body(),
                     proxies.client(received.client(), received.headers()));
         } catch (HttpError error) {
-            return error.toResponse(received.path());
+            return reject(error, received.path());
         }
         // A trusted proxy decides for itself which host names it serves.
         boolean isSafeHost =
                 request.client().isForwarded() || hosts.allows(request.client().host());
-        Response response = router.respond(request, isSafeHost);
+        Response response = api.respond(request, isSafeHost);
         if (request.path().equals("/")) response = response.withHeader("Vary", "Accept");
         return request.isRead() && response.status() == 200 ? conditional(request, response) : response;
+    }
+
+    private Response reject(HttpError error, String target) {
+        return api.reject(error, withoutPrefix(target.split("\\?", 2)[0]));
     }
 
     /// Also collapses leading slashes: a proxy that replaces `/kafka` with `/` turns `/kafka/v1` into `//v1`.

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 ///     5 API routes: preconditions, node ready       412, 503
 ///     6 API routes: parameters                      400
 ///     7 handler                                     its HttpError, the status of its Kafka error, or 500
-public final class Router {
+public final class Router implements HttpApi {
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final int READY_CHECKS = 10;
     private static final Duration READY_CHECK_INTERVAL = Duration.ofMillis(100);
@@ -44,6 +45,8 @@ public final class Router {
     private final AccessGate gate = new AccessGate();
     private final ResponseBuffers buffers =
             ResponseBuffers.forHeap(Runtime.getRuntime().maxMemory());
+
+    private volatile @Nullable Mount mount;
 
     /// `notReadyReason` tells why the node serves no Kafka clients at the moment.
     public Router(int nodeId, Supplier<Optional<String>> notReadyReason) {
@@ -62,6 +65,17 @@ public final class Router {
     /// @throws IllegalStateException if another route or prefix overlaps one of these prefixes
     public void addLazily(List<String> pathPrefixes, Supplier<List<Route>> routes) {
         table.addLazily(pathPrefixes, routes);
+    }
+
+    /// @throws IllegalStateException if a route overlaps the mount's prefixes, or an API is mounted already
+    public void mount(Mount api) {
+        if (mount != null) throw new IllegalStateException("only one API can be mounted");
+        table.addLazily(api.pathPrefixes(), List::of);
+        mount = api;
+    }
+
+    public Optional<Mount> mounted() {
+        return Optional.ofNullable(mount);
     }
 
     /// All routes, including those that were not built yet.
@@ -94,11 +108,21 @@ public final class Router {
         return buffers;
     }
 
+    @Override
+    public Response reject(HttpError error, String path) {
+        Mount api = mount;
+        return api != null && api.owns(path) ? api.onHttpPort().get().reject(error, path) : error.toResponse(path);
+    }
+
     /// Never reveals the cause of an unexpected failure to the client.
-    ///
-    /// @param isSafeHost whether the request's host name is safe from DNS rebinding
-    Response respond(Request request, boolean isSafeHost) {
+    @Override
+    public Response respond(Request request, boolean isSafeHost) {
+        Mount api = mount;
         List<Match> matches = table.find(request);
+        if (api != null
+                && (api.owns(request.path())
+                        || (matches.isEmpty() && api.isMeantFor().test(request))))
+            return api.onHttpPort().get().respond(request, isSafeHost);
         if (matches.isEmpty()) return request.path().equals("/") ? index(request) : notFound(request);
         Match match = matches.stream()
                 .filter(each -> each.route().hasMethodOf(request))

@@ -16,7 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// The production [PeerNetwork].
 public final class NettyPeerNetwork implements PeerNetwork {
     /// These purposes carry as many requests as clients send.
-    private static final Set<Purpose> OF_DATA = EnumSet.of(Purpose.REPLICA, Purpose.TRANSACTIONS, Purpose.MARKERS);
+    private static final Set<Purpose> OF_DATA = EnumSet.of(
+            Purpose.REPLICA,
+            Purpose.TRANSACTIONS,
+            Purpose.MARKERS,
+            Purpose.REGISTRY_WRITES,
+            Purpose.REGISTRY_READS,
+            Purpose.REGISTRY_PROBES);
 
     /// Their timeouts only detect a silent peer. Those of the others are deadlines that a caller or a peer relies on.
     private static final Set<Purpose> DETECTING_SILENCE =

@@ -19,6 +19,12 @@ public interface PeerNetwork extends AutoCloseable {
         TRANSACTIONS,
         /// Transaction markers, where one partition with slow replicas delays all later responses.
         MARKERS,
+        /// Changes of the schema registry, forwarded to its leader.
+        REGISTRY_WRITES,
+        /// Reads of the schema registry's log from its leader.
+        REGISTRY_READS,
+        /// The requests with which the schema registry's leader confirms that it still leads.
+        REGISTRY_PROBES,
         PROBE
     }
 

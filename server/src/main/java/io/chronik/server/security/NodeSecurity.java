@@ -1,12 +1,16 @@
 package io.chronik.server.security;
 
 import io.chronik.server.api.RequestInterceptor;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.config.Listener;
 import io.chronik.server.fetch.ReadAuthorizer;
 import io.chronik.server.http.auth.MonitoringAuthorizer;
 import io.chronik.server.http.auth.UserDirectory;
 import io.chronik.server.net.ConnectionAuthenticator;
 import io.chronik.server.net.listener.ListenerSecurity;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.server.authorizer.Authorizer;
 
 /// Authentication, authorization and quotas, as the server needs them. The security feature provides the only
@@ -21,6 +25,12 @@ public interface NodeSecurity {
     /// For Kafka's group coordinator, which hides the topics that match a member's regular expression but that the
     /// member may not describe.
     Authorizer topicAuthorizer();
+
+    /// What the ACLs allow `caller`; everything while authorization is disabled.
+    ClientPermissions permissionsOf(Caller caller);
+
+    /// Writes a change to the audit log, and completes when the line is written.
+    CompletableFuture<Void> audit(Caller caller, AdminChange change);
 
     /// Whether ACLs are enforced. This can change while the node runs.
     boolean isAuthorizationEnabled();

@@ -28,6 +28,9 @@ public final class StartChecks {
         }
         freePort(config.listeners().internal().bind(), "the internal listener");
         config.listeners().httpAddress().ifPresent(http -> freePort(http, "the HTTP listener"));
+        config.listeners()
+                .registryAddress()
+                .ifPresent(registry -> freePort(registry, "the schema registry's listener"));
         return ports;
     }
 

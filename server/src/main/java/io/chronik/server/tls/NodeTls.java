@@ -2,6 +2,7 @@ package io.chronik.server.tls;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.server.config.HttpConfig;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.config.NodeSettings;
@@ -14,7 +15,8 @@ import java.util.concurrent.Executor;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /// All of a node's TLS: between nodes, from the cluster's settings, on the HTTP port, and on each client listener.
-public record NodeTls(InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, Map<Listener, Encryption> clients) {
+public record NodeTls(
+        InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, HttpTls registry, Map<Listener, Encryption> clients) {
 
     /// Reads and checks all keys, so that a node with a bad one fails before it writes or registers. An internal
     /// listener with the protocol SSL uses the node's key files; any other uses the certificate from the cluster's
@@ -28,13 +30,15 @@ public record NodeTls(InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, Ma
             watch.watch(config.settings(), internal.name(), keys -> nodes.use(keys, Encryption.Mode.REQUIRED, true));
         ClusterTls ofCluster =
                 new ClusterTls(config.storage().directory(), config.nodeId(), byFiles ? new InterNodeTls() : nodes);
-        HttpTls http = http(config, ofCluster, watch);
+        HttpTls http = http(config, config.httpIsEncrypted(), ofCluster, watch);
+        boolean onlyRegistryIsHttps = HttpConfig.isRegistryHttps(config.settings()) && !config.httpIsEncrypted();
+        HttpTls registry = onlyRegistryIsHttps ? http(config, true, ofCluster, watch) : http;
         Map<Listener, Encryption> clients = new HashMap<>();
         for (Listener listener : config.listeners().clients())
             clients.put(listener, client(config.settings(), listener, ofCluster, watch));
         ofCluster.addKeyConsumer(keys -> meter.onCertificate("node", keys.expiry()));
         ofCluster.restore();
-        return new NodeTls(nodes, ofCluster, http, Map.copyOf(clients));
+        return new NodeTls(nodes, ofCluster, http, registry, Map.copyOf(clients));
     }
 
     /// The TLS of a client listener.
@@ -53,15 +57,13 @@ public record NodeTls(InterNodeTls nodes, ClusterTls ofCluster, HttpTls http, Ma
     }
 
     /// An `https://` listener uses its own keys if the settings name some, and otherwise the node's.
-    private static HttpTls http(NodeConfig config, ClusterTls ofCluster, KeyFileWatcher watch)
+    private static HttpTls http(NodeConfig config, boolean isHttps, ClusterTls ofCluster, KeyFileWatcher watch)
             throws InvalidKeysException {
-        boolean isOn = config.listeners().http() != null;
-        HttpTls http = config.httpIsEncrypted()
-                ? HttpTls.always(config.settings())
-                : HttpTls.following(ofCluster, config.settings());
+        boolean isOn = config.listeners().http() != null || config.listeners().registry() != null;
+        HttpTls http = isHttps ? HttpTls.always(config.settings()) : HttpTls.following(ofCluster, config.settings());
         NodeSettings own = config.settings().ofListener(HttpTls.LISTENER);
         boolean hasOwn = own.isSet("ssl.keystore.location") || own.isSet("ssl.keystore.certificate.chain");
-        if (config.httpIsEncrypted() && hasOwn) watch.watch(config.settings(), HttpTls.LISTENER, http);
+        if (isHttps && hasOwn) watch.watch(config.settings(), HttpTls.LISTENER, http);
         else if (isOn) ofCluster.addKeyConsumer(http);
         return http;
     }

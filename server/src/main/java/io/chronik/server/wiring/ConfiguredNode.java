@@ -56,6 +56,7 @@ public record ConfiguredNode(
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());
         http.open(new NodeRoutes(metricsSource, metrics, readiness, fatal::hasFailed), tls.http(), metrics.network());
+        http.openRegistry(tls.registry(), metrics.network());
         return new ConfiguredNode(context, features, ports, tls, http, metricsSource, readiness, fatal);
     }
 

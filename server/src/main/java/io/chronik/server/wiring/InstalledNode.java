@@ -34,9 +34,8 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
 
         node.metricsSource().bind(joined);
         resources.lifecycle().onStop((AutoCloseable) node.metricsSource()::unbind);
-        resources.peers().serve(new InternalListenerApis(joined, handlers.forNodes()).build());
-        return new InstalledNode(
-                joined, cluster, new NodeApis(joined, cluster.coordinators(), stats, handlers.forClients()));
+        resources.peers().serve(new InternalListenerApis(joined, handlers).build());
+        return new InstalledNode(joined, cluster, new NodeApis(joined, cluster.coordinators(), stats, handlers));
     }
 
     private static ClusterContext context(JoinedNode joined, NodeSecurity security, ApiRegistry apis) {

@@ -12,10 +12,10 @@ import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.api.internal.RaftHandler;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.controller.ControllerRequests;
+import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.replica.ReplicaFetchHandler;
 import java.security.SecureRandom;
-import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.requests.FetchRequest;
 
 /// The handlers of the internal listener: the metadata quorum, the controller (for nodes, and for the client
 /// requests that they forward), replica fetches, and the inter-broker APIs of features.
-record InternalListenerApis(JoinedNode node, Map<ApiKeys, ApiHandler> ofFeatures) {
+record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
     Apis build() {
         MetadataQuorum quorum = node.quorum();
         var controller = quorum.controller();
@@ -31,9 +31,11 @@ record InternalListenerApis(JoinedNode node, Map<ApiKeys, ApiHandler> ofFeatures
         Apis.Builder apis = new Apis.Builder(RequestInterceptor.OPEN).forNodes();
         RaftHandler.APIS.forEach(api -> apis.add(api, raft));
         new InternalControllerHandlers(controller).handlers().forEach(apis::add);
-        ofFeatures.forEach(apis::add);
+        ofFeatures.forNodes().forEach(apis::add);
         apis.add(ApiKeys.FETCH, fetch(raft));
-        apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(controller, node.addresses()));
+        apis.add(
+                ApiKeys.DESCRIBE_CLUSTER,
+                ofFeatures.nodeExtensions().orElse(new DescribeClusterHandler(controller, node.addresses())));
         new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS).forEach((api, handler) -> {
             if (!RaftHandler.APIS.contains(api)) apis.add(api, SlowRequestOffloader.offLoop(handler));
         });

@@ -27,6 +27,7 @@ import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.coordinator.Coordinators;
+import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.HealthChecks;
 import io.chronik.server.fetch.FetchHandler;
 import io.chronik.server.fetch.ReadAuthorizer;
@@ -48,7 +49,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /// Builds the handlers of the client listeners: the core APIs and those of the features. ApiVersions advertises
 /// exactly these.
-record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, Map<ApiKeys, ApiHandler> ofFeatures) {
+record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, ApiRegistry.Handlers ofFeatures) {
     Apis forClients(NodeSecurity security) {
         return build(
                 security.requestAuthorizer(),
@@ -67,7 +68,7 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         addDescriptions(apis);
         apis.add(ApiKeys.FIND_COORDINATOR, coordinators.findCoordinatorHandler(node.addresses()));
         addAdministration(apis);
-        ofFeatures.forEach(apis::add);
+        ofFeatures.forClients().forEach(apis::add);
         NodeIdentity identity = node.quorum().identity();
         return apis.build(new ApiVersionsHandler.Identity(
                 identity.clusterId(),
@@ -149,7 +150,9 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         AutoTopicCreator creation =
                 new AutoTopicCreator(node.metadata(), config().topics().autoCreate());
         apis.add(ApiKeys.METADATA, new MetadataHandler(node.metadata(), node.addresses(), creation));
-        apis.add(ApiKeys.DESCRIBE_CLUSTER, new DescribeClusterHandler(node.metadata(), node.addresses()));
+        apis.add(
+                ApiKeys.DESCRIBE_CLUSTER,
+                ofFeatures.clientExtensions().orElse(new DescribeClusterHandler(node.metadata(), node.addresses())));
         apis.add(
                 ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                 new DescribeTopicPartitionsHandler(

@@ -4,20 +4,24 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.HttpConfig;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.http.HttpServer;
+import io.chronik.server.http.Mount;
 import io.chronik.server.http.Router;
 import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.startup.Readiness;
 import io.chronik.server.tls.HttpTls;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The node's HTTP listener, and the router that all features share. The router exists even if HTTP is off.
+/// The node's HTTP listeners, and the router that all features share. The router exists even if HTTP is off.
 public final class NodeHttp implements AutoCloseable {
     private final NodeConfig config;
     private final Router router;
     private volatile @Nullable HttpServer server;
+    private volatile @Nullable HttpServer registryServer;
 
     NodeHttp(NodeConfig config, Readiness readiness) {
         this.config = config;
@@ -38,18 +42,32 @@ public final class NodeHttp implements AutoCloseable {
         server = HttpServer.start(address, tls, meter, HttpConfig.of(config.settings()), router);
     }
 
+    /// Does nothing unless the schema registry has a port of its own.
+    void openRegistry(HttpTls tls, NetworkMeter meter) throws BindFailure {
+        HostPort bind = config.listeners().registry();
+        Mount mount = router.mounted().orElse(null);
+        if (bind == null || mount == null) return;
+        InetSocketAddress address = ListenerAddresses.toBind(bind, bind.port());
+        registryServer = HttpServer.start(address, tls, meter, HttpConfig.of(config.settings()), mount.ownPort());
+    }
+
+    /// Like [#address()], for the schema registry's own port.
+    public Optional<HostPort> registryAddress() {
+        return bound(registryServer, config.listeners().registry());
+    }
+
     /// The configured host with the port that was bound; empty if HTTP is off.
     public Optional<HostPort> address() {
-        HttpServer open = server;
-        if (open == null) return Optional.empty();
-        return config.listeners()
-                .httpAddress()
-                .map(address -> new HostPort(address.host(), open.address().getPort()));
+        return bound(server, config.listeners().http());
+    }
+
+    private static Optional<HostPort> bound(@Nullable HttpServer open, @Nullable HostPort configured) {
+        if (open == null || configured == null) return Optional.empty();
+        return Optional.of(new HostPort(configured.host(), open.address().getPort()));
     }
 
     @Override
     public void close() {
-        HttpServer open = server;
-        if (open != null) open.close();
+        Stream.of(registryServer, server).filter(Objects::nonNull).forEach(HttpServer::close);
     }
 }

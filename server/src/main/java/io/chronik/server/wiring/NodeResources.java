@@ -79,6 +79,10 @@ public record NodeResources(
                 .address()
                 .ifPresent(
                         address -> LOG.atInfo().addKeyValue("address", address).log("HTTP listening"));
+        node.http()
+                .registryAddress()
+                .ifPresent(
+                        address -> LOG.atInfo().addKeyValue("address", address).log("schema registry listening"));
         return new NodeResources(node, memory, directory, store, new SystemClock(), loops, peers, internal);
     }
 

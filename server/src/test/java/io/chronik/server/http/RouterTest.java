@@ -42,6 +42,16 @@ class RouterTest {
         }
 
         @Override
+        public Optional<KafkaPrincipal> authenticateClient(String name, String password) {
+            return authenticate(name, password).map(User::principal);
+        }
+
+        @Override
+        public Optional<KafkaPrincipal> authenticateBearer(String token) {
+            return Optional.empty();
+        }
+
+        @Override
         public boolean hasUsers() {
             return true;
         }

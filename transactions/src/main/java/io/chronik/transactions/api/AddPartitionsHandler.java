@@ -1,6 +1,7 @@
 package io.chronik.transactions.api;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTransaction;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData.AddPartitionsToTxnResult;
@@ -99,7 +99,7 @@ record AddPartitionsHandler(CoordinatorTopic topic, Transactions transactions, M
         ClusterImage image = metadata.image();
         Map<TopicPartition, Errors> refused = new HashMap<>();
         for (TopicPartition partition : partitions) {
-            if (!ofNode && Topic.isInternal(partition.topic())) {
+            if (!ofNode && InternalTopics.contains(partition.topic())) {
                 refused.put(partition, Errors.TOPIC_AUTHORIZATION_FAILED);
             } else if (image.partition(partition).isEmpty()) {
                 refused.put(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION);

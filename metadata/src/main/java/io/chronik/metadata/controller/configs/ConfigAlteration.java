@@ -2,6 +2,7 @@ package io.chronik.metadata.controller.configs;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
@@ -97,6 +98,7 @@ public final class ConfigAlteration {
         Map<String, String> after = new HashMap<>(current(resource));
         gone.forEach(after::remove);
         after.putAll(changed);
+        if (resource.type() == ConfigResource.Type.TOPIC) InternalTopics.checkConfigs(resource.name(), after);
         admission.admitConfigs(resource, current(resource), after);
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.security;
 
+import io.chronik.base.SubjectAcls;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.Decision;
@@ -62,7 +63,9 @@ public final class AclChanges {
     private static AclBinding checked(CreateAclsRequestData.AclCreation creation) {
         AclBinding acl = CreateAclsRequest.aclBinding(creation); // Refuses what only filters can say.
         String name = acl.pattern().name();
-        if (acl.pattern().resourceType() == ResourceType.CLUSTER && !name.equals(Resource.CLUSTER_NAME)) {
+        if (acl.pattern().resourceType() == ResourceType.CLUSTER
+                && !name.equals(Resource.CLUSTER_NAME)
+                && SubjectAcls.subjectOf(name).isEmpty()) {
             throw new IllegalArgumentException(
                     "The only valid name for the CLUSTER resource is " + Resource.CLUSTER_NAME);
         }

@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.topics;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.Decision;
@@ -18,7 +19,6 @@ import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -93,7 +93,11 @@ public final class CreatePartitions {
     }
 
     private int additional(CreatePartitionsTopic requested, int present) {
-        if (Topic.isInternal(requested.name())) {
+        if (requested.name().equals(InternalTopics.SCHEMAS)) {
+            throw new InvalidPartitionsException("The topic " + requested.name()
+                    + " cannot get more partitions: the schema registry uses only one.");
+        }
+        if (InternalTopics.contains(requested.name())) {
             throw new InvalidPartitionsException("The topic " + requested.name()
                     + " cannot get more partitions: its partition count maps groups and transactions to their"
                     + " coordinators. To change the count, delete the topic.");

@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.topics;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
@@ -131,8 +132,9 @@ public final class CreateTopics {
         return created(image.topic(id).orElseThrow());
     }
 
-    /// Groups and transactions must work at the memory limit too, so their topics are created whatever it says.
+    /// Groups, transactions and schemas must work at the memory limit too, so their topics are always created.
     private boolean isCoordinatorTopic(String name, int partitions) {
+        if (name.equals(InternalTopics.SCHEMAS)) return partitions == 1;
         String setting = PARTITIONS_SETTINGS.get(name);
         if (setting == null) return false;
         String configured = settings.brokerProperties().get(setting);
@@ -200,6 +202,7 @@ public final class CreateTopics {
                     "Null value not supported for topic configs: " + String.join(",", withoutValue));
         }
         configs.forEach(this::checkConfig);
+        InternalTopics.checkConfigs(topic.name(), configs);
         return configs;
     }
 

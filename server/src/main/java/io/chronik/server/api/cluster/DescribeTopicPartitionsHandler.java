@@ -1,6 +1,7 @@
 package io.chronik.server.api.cluster;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
@@ -85,7 +86,7 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
             DescribeTopicPartitionsResponseTopic result = new DescribeTopicPartitionsResponseTopic()
                     .setName(name)
                     .setTopicId(topic.id())
-                    .setIsInternal(Topic.isInternal(name))
+                    .setIsInternal(InternalTopics.contains(name))
                     .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
             data.topics().add(result);
             int count = topic.partitions().size();
@@ -107,7 +108,7 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler {
             return new DescribeTopicPartitionsResponseTopic()
                     .setErrorCode(error.code())
                     .setName(name)
-                    .setIsInternal(Topic.isInternal(name))
+                    .setIsInternal(InternalTopics.contains(name))
                     .setTopicAuthorizedOperations(AuthorizedOperations.TOPIC);
         }
 

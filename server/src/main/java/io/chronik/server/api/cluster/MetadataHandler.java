@@ -1,6 +1,7 @@
 package io.chronik.server.api.cluster;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
@@ -71,7 +72,7 @@ public final class MetadataHandler implements ApiHandler {
         ClusterImage image = metadata.image();
         Set<String> names = new LinkedHashSet<>();
         for (String name : wanted) {
-            boolean creatable = Topic.isValid(name) && !Topic.isInternal(name);
+            boolean creatable = Topic.isValid(name) && !InternalTopics.contains(name);
             if (creatable && image.topic(name).isEmpty()) names.add(name);
         }
         return names;
@@ -108,7 +109,7 @@ public final class MetadataHandler implements ApiHandler {
                 .orElseGet(() -> failed(Errors.UNKNOWN_TOPIC_OR_PARTITION)
                         .setName(name)
                         .setTopicId(Uuid.ZERO_UUID)
-                        .setIsInternal(Topic.isInternal(name)));
+                        .setIsInternal(InternalTopics.contains(name)));
     }
 
     private static MetadataResponseTopic failed(Errors error) {
@@ -132,7 +133,7 @@ public final class MetadataHandler implements ApiHandler {
         return new MetadataResponseTopic()
                 .setName(topic.name())
                 .setTopicId(topic.id())
-                .setIsInternal(Topic.isInternal(topic.name()))
+                .setIsInternal(InternalTopics.contains(topic.name()))
                 .setPartitions(partitions);
     }
 

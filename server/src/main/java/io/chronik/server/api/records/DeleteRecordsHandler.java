@@ -2,6 +2,7 @@ package io.chronik.server.api.records;
 
 import io.chronik.base.Lane;
 import io.chronik.log.config.LogSettings;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
 import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
 import org.apache.kafka.common.message.DeleteRecordsResponseData;
@@ -69,7 +69,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
 
     private CompletableFuture<Void> delete(
             String topic, DeleteRecordsPartition requested, int timeoutMs, DeleteRecordsPartitionResult slot) {
-        if (Topic.isInternal(topic)) return failed(slot, Errors.INVALID_TOPIC_EXCEPTION);
+        if (InternalTopics.contains(topic)) return failed(slot, Errors.INVALID_TOPIC_EXCEPTION);
         return switch (lookup.find(topic, Uuid.ZERO_UUID, requested.partitionIndex())) {
             case PartitionLookup.Found.Missing(Errors error) -> failed(slot, error);
             case PartitionLookup.Found.Local(Partition replica) -> {

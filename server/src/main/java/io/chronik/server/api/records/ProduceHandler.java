@@ -1,5 +1,6 @@
 package io.chronik.server.api.records;
 
+import io.chronik.metadata.InternalTopics;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -223,10 +223,10 @@ public final class ProduceHandler implements ApiHandler {
 
         private PartitionLookup.Found find(TopicProduceData topic, int index) {
             boolean internal = topic.topicId().equals(Uuid.ZERO_UUID)
-                    ? Topic.isInternal(topic.name())
+                    ? InternalTopics.contains(topic.name())
                     : lookup.image()
                             .topic(topic.topicId())
-                            .filter(image -> Topic.isInternal(image.name()))
+                            .filter(image -> InternalTopics.contains(image.name()))
                             .isPresent();
             if (internal && !ADMIN_CLIENT_ID.equals(request.header().clientId())) {
                 return new PartitionLookup.Found.Missing(Errors.INVALID_TOPIC_EXCEPTION);

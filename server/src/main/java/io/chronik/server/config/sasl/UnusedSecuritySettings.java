@@ -1,5 +1,6 @@
 package io.chronik.server.config.sasl;
 
+import io.chronik.server.config.HttpConfig;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.ListenerSettingName;
 import io.chronik.server.config.NodeConfig;
@@ -33,6 +34,8 @@ final class UnusedSecuritySettings {
         settings = config.settings();
         internal = config.listeners().internal().name().toLowerCase(Locale.ROOT);
         if (config.listeners().http() != null) protocols.put(HTTP, config.httpIsEncrypted() ? "SSL" : "PLAINTEXT");
+        if (config.listeners().registry() != null)
+            protocols.put(HTTP, HttpConfig.isRegistryHttps(settings) ? "SSL" : "PLAINTEXT");
         protocols.put(internal, config.listeners().internal().securityProtocol());
         for (Listener listener : config.listeners().clients()) {
             clients.add(listener.name().toLowerCase(Locale.ROOT));

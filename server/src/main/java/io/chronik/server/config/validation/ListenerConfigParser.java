@@ -52,7 +52,8 @@ public final class ListenerConfigParser {
         Map<String, HostPort> bound = addresses("listeners");
         Map<String, HostPort> advertised = addresses("advertised.listeners");
         HostPort internalByItself = address("chronik.internal.listener");
-        HostPort http = httpIsOff() ? null : address("chronik.http.listener");
+        HostPort http = addressUnlessOff("chronik.http.listener");
+        HostPort registry = addressUnlessOff(HttpConfig.REGISTRY_LISTENER);
         if (!problems.isEmpty()) throw new ConfigProblem(problems); // Further checks would only repeat these problems.
 
         List<Listener> clients = new ArrayList<>();
@@ -72,17 +73,20 @@ public final class ListenerConfigParser {
             internal = listener(internalName(), besideClients(internalByItself, bound), advertised.get(internalName()));
         boolean httpIsSecure = HttpConfig.isHttps(settings) && needsCertificate("HTTP");
         if (http != null) http = guarded("chronik.http.listener", http, httpIsSecure, LOOPBACK);
+        boolean registryIsSecure = HttpConfig.isRegistryHttps(settings) && needsCertificate("HTTP");
+        if (registry != null) registry = guarded(HttpConfig.REGISTRY_LISTENER, registry, registryIsSecure, LOOPBACK);
         if (clients.isEmpty())
             problems.add("listeners has no listener for clients; add one, as PLAINTEXT://127.0.0.1:9092");
         checkOpen();
         checkNames();
         checkAdvertised(advertised, bound);
-        checkPorts(clients, internal, http);
-        return new Listeners(clients, internal, http);
+        Listeners all = new Listeners(clients, internal, http, registry);
+        checkPorts(all);
+        return all;
     }
 
-    private boolean httpIsOff() {
-        return settings.text("chronik.http.listener").orElse("off").equals("off");
+    private @Nullable HostPort addressUnlessOff(String key) {
+        return settings.text(key).orElse("off").equals("off") ? null : address(key);
     }
 
     private String internalName() {
@@ -288,11 +292,12 @@ public final class ListenerConfigParser {
         });
     }
 
-    private void checkPorts(List<Listener> clients, Listener internal, @Nullable HostPort http) {
+    private void checkPorts(Listeners all) {
         Map<String, HostPort> users = new LinkedHashMap<>();
-        for (Listener client : clients) checkPort(users, client.bind(), "listener " + client.name());
-        checkPort(users, internal.bind(), "listener " + internal.name());
-        if (http != null) checkPort(users, http, "chronik.http.listener");
+        for (Listener client : all.clients()) checkPort(users, client.bind(), "listener " + client.name());
+        checkPort(users, all.internal().bind(), "listener " + all.internal().name());
+        all.httpAddress().ifPresent(http -> checkPort(users, http, "chronik.http.listener"));
+        all.registryAddress().ifPresent(registry -> checkPort(users, registry, HttpConfig.REGISTRY_LISTENER));
     }
 
     private void checkPort(Map<String, HostPort> users, HostPort address, String user) {

@@ -16,9 +16,14 @@ public enum AnonymousAccess {
     EVERYBODY;
 
     public static AnonymousAccess of(NodeConfig config) {
+        return of(config, config.listeners().http());
+    }
+
+    /// For the port that is bound to `http`.
+    public static AnonymousAccess of(NodeConfig config, @Nullable HostPort http) {
         List<Listener> listeners = config.listeners().clients();
         if (listeners.stream().anyMatch(listener -> requiresAuthentication(listener, config.settings()))) return NOBODY;
-        HostPort http = config.listeners().http();
+
         return listeners.stream().anyMatch(listener -> isAsOpen(listener.bind(), http)) ? EVERYBODY : FROM_THIS_MACHINE;
     }
 

@@ -75,7 +75,7 @@ public final class Authenticator {
         if ((isOpen && !users.hasUsers()) || !credentials.isPrivate()) return Optional.empty();
         Optional<User> user = users.authenticate(basic.user(), basic.password());
         if (user.isEmpty() && rejectedPasswords.add(basic))
-            onWrongPassword(request, basic, WRONG_PASSWORD + "; ignored, as it may be meant for a proxy");
+            onFailure(request, basic.user(), WRONG_PASSWORD + "; ignored, as it may be meant for a proxy");
         return user.map(User::principal);
     }
 
@@ -102,12 +102,12 @@ public final class Authenticator {
         requirePrivate(request);
         Optional<User> user = users.authenticate(login.user(), login.password());
         if (user.isPresent()) return user.get();
-        onWrongPassword(request, login, WRONG_PASSWORD);
+        onFailure(request, login.user(), WRONG_PASSWORD);
         throw challenge(request, WRONG_PASSWORD);
     }
 
-    private static void onWrongPassword(Request request, Login login, String reason) {
-        String user = login.user();
+    /// Logs a failed attempt, and delays its response.
+    static void onFailure(Request request, String user, String reason) {
         LOG.atWarn()
                 .addKeyValue("listener", "HTTP")
                 .addKeyValue("peer", request.client().address().getHostAddress())
@@ -129,10 +129,13 @@ public final class Authenticator {
     }
 
     private static Optional<String> token(Request request) {
-        return sessionToken(request)
-                .or(() -> Optional.of(request.header("Authorization"))
-                        .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-                        .map(header -> header.substring(BEARER.length()).strip()));
+        return sessionToken(request).or(() -> bearerToken(request));
+    }
+
+    static Optional<String> bearerToken(Request request) {
+        return Optional.of(request.header("Authorization"))
+                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+                .map(header -> header.substring(BEARER.length()).strip());
     }
 
     private static Optional<String> sessionToken(Request request) {

@@ -16,4 +16,10 @@ public interface UserDirectory {
 
     /// Empty for an unknown user or a wrong password. May block for some milliseconds.
     Optional<User> authenticate(String name, String password);
+
+    /// Like [#authenticate], but also accepts the id and HMAC of a delegation token, and returns its owner.
+    Optional<KafkaPrincipal> authenticateClient(String name, String password);
+
+    /// The user that an OAuth bearer token names; empty unless a client listener would accept the token.
+    Optional<KafkaPrincipal> authenticateBearer(String token);
 }

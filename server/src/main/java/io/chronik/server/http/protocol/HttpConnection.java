@@ -180,7 +180,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
     private void reject(HttpError rejection) {
         String target = request.uri();
         body.clear();
-        respond(() -> rejection.toResponse(target), true);
+        respond(() -> port.handler().reject(rejection, target), true);
     }
 
     private void respond(Supplier<Response> responder, boolean isLast) {

@@ -17,6 +17,11 @@ public final class HttpPort implements AutoCloseable {
     /// Called on a virtual thread. May block, and must not throw.
     public interface Handler {
         Response respond(Request request);
+
+        /// The response to a request that the port rejects. `target` is from its first line, and is not validated.
+        default Response reject(HttpError error, String target) {
+            return error.toResponse(target);
+        }
     }
 
     /// @param connections the number that is served; a few more are accepted, and get status 503

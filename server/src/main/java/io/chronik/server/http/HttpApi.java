@@ -1,0 +1,16 @@
+package io.chronik.server.http;
+
+import io.chronik.server.http.protocol.HttpError;
+import io.chronik.server.http.protocol.Request;
+import io.chronik.server.http.protocol.Response;
+
+/// What an [HttpServer] serves. Thread-safe.
+public interface HttpApi {
+    /// Called on a virtual thread. May block, and must not throw.
+    ///
+    /// @param isSafeHost whether the request's host name is safe from DNS rebinding
+    Response respond(Request request, boolean isSafeHost);
+
+    /// The response to a request for `path` that was rejected before it was complete, such as one that is too large.
+    Response reject(HttpError error, String path);
+}
