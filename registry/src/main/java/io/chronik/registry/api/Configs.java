@@ -1,0 +1,153 @@
+package io.chronik.registry.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.chronik.registry.state.Change;
+import io.chronik.registry.state.CompatibilityLevel;
+import io.chronik.registry.state.Config;
+import io.chronik.registry.state.ConfigKey;
+import io.chronik.registry.state.RegistryState;
+import io.chronik.registry.state.SubjectName;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides the calls under `/config`, for a subject, a context or the whole registry.
+final class Configs {
+    /// A request and its response call the level `compatibility`; a read calls it `compatibilityLevel`.
+    private static final String LEVEL_IN_UPDATES = "compatibility";
+
+    private enum Policy {
+        STRICT,
+        LENIENT
+    }
+
+    private Configs() {}
+
+    static Decision get(Exchange exchange) {
+        SubjectName scope = exchange.scope();
+        if (exchange.flag("defaultToGlobal") || exchange.call().route() == Route.GET_GLOBAL_CONFIG) {
+            return Decision.reply(describe(exchange, exchange.config(scope)));
+        }
+        Config own = exchange.state().subject(scope).config();
+        if (own.isEmpty() && !scope.equals(SubjectName.GLOBAL)) {
+            throw ErrorCode.CONFIG_NOT_FOUND.because(Exchange.describe(scope) + " does not have subject-level"
+                    + " compatibility configured. Set defaultToGlobal=true to get the config that applies.");
+        }
+        return Decision.reply(describe(exchange, own));
+    }
+
+    /// Changes the fields that the request has, and returns them. A null removes a setting.
+    static Decision set(Exchange exchange) {
+        SubjectName scope = exchange.scope();
+        RegistryLimits.checkSubjectOrContext(scope);
+        RequestBody body = RequestBody.parse(exchange.request().body(), ErrorCode.UNPROCESSABLE);
+        Map<ConfigKey, String> changes = new EnumMap<>(ConfigKey.class);
+        for (Map.Entry<String, JsonNode> field : body.json().properties()) {
+            String name = field.getKey();
+            Optional<ConfigKey> key = key(name);
+            if (key.isEmpty()) requireUnset(name, field.getValue());
+            else if (field.getValue().isNull()) changes.putIfAbsent(key.get(), "");
+            else changes.put(key.get(), value(key.get(), body, name));
+        }
+        checkAlias(scope, changes.getOrDefault(ConfigKey.ALIAS, ""));
+        exchange.requireWritable(scope);
+
+        Config old = exchange.state().subject(scope).config();
+        Config changed = old.with(changes);
+        return Decision.write(
+                changed.equals(old) ? List.of() : List.of(new Change.SetConfig(scope, changed)),
+                toJson(new Config(changes), LEVEL_IN_UPDATES));
+    }
+
+    /// Returns the config that was removed.
+    static Decision delete(Exchange exchange) {
+        SubjectName scope = exchange.scope();
+        Config old = exchange.state().subject(scope).config();
+        if (old.isEmpty() && !scope.isContext()) {
+            throw ErrorCode.SUBJECT_NOT_FOUND.because("Subject '" + scope + "' has no config of its own.");
+        }
+        exchange.requireWritable(scope);
+        return Decision.write(
+                old.isEmpty() ? List.of() : List.of(new Change.SetConfig(scope, Config.EMPTY)),
+                describe(exchange, old));
+    }
+
+    /// Removes both the config and the mode.
+    static List<Change> clear(RegistryState state, SubjectName scope) {
+        List<Change> changes = new ArrayList<>();
+        if (!state.subject(scope).config().isEmpty()) changes.add(new Change.SetConfig(scope, Config.EMPTY));
+        if (state.subject(scope).mode() != null) changes.add(new Change.SetMode(scope, null));
+        return changes;
+    }
+
+    private static Optional<ConfigKey> key(String field) {
+        if (field.equals(LEVEL_IN_UPDATES)) return Optional.of(ConfigKey.COMPATIBILITY_LEVEL);
+        return Stream.of(ConfigKey.values())
+                .filter(key -> key.field().equals(field))
+                .findFirst();
+    }
+
+    /// Clients send settings that this registry lacks, such as `validateFields`. Only one that is off can be honoured.
+    private static void requireUnset(String field, JsonNode value) {
+        boolean isOff = value.isNull() || (value.isBoolean() && !value.asBoolean()) || "".equals(value.textValue());
+        if (isOff) return;
+        throw ErrorCode.UNPROCESSABLE.because("The setting '" + field + "' is not supported. The settings are "
+                + Stream.of(ConfigKey.values())
+                        .map(key -> key == ConfigKey.COMPATIBILITY_LEVEL ? LEVEL_IN_UPDATES : key.field())
+                        .collect(Collectors.joining(", "))
+                + ".");
+    }
+
+    private static String value(ConfigKey key, RequestBody body, String field) {
+        String value = switch (key) {
+            case COMPATIBILITY_LEVEL ->
+                body.constant(field, CompatibilityLevel.class, ErrorCode.INVALID_LEVEL)
+                        .name();
+            case COMPATIBILITY_POLICY ->
+                body.constant(field, Policy.class, ErrorCode.INVALID_LEVEL).name();
+            case NORMALIZE -> Boolean.toString(body.bool(field));
+            case COMPATIBILITY_GROUP, ALIAS -> body.string(field);
+            case DEFAULT_METADATA, OVERRIDE_METADATA -> body.metadata(field).orElse("");
+            case DEFAULT_RULE_SET, OVERRIDE_RULE_SET -> body.ruleSet(field).orElse("");
+        };
+        int maxBytes = key == ConfigKey.COMPATIBILITY_GROUP
+                ? RegistryLimits.MAX_NAME_BYTES
+                : RegistryLimits.MAX_CONTRACT_BYTES;
+        RegistryLimits.checkSize(value, maxBytes, "The setting '" + field + "'", ErrorCode.UNPROCESSABLE);
+        return value;
+    }
+
+    private static void checkAlias(SubjectName scope, String alias) {
+        if (alias.isEmpty()) return;
+        if (scope.isContext()) {
+            throw ErrorCode.UNPROCESSABLE.because("Only a subject can have an alias. Set it at /config/{subject}.");
+        }
+        RegistryLimits.checkSubject(SubjectName.parse(alias, scope.context()));
+    }
+
+    /// Clients expect a level in every config that they read, so an inherited one is filled in.
+    private static ObjectNode describe(Exchange exchange, Config config) {
+        String level = exchange.config(exchange.scope()).level().name();
+        return toJson(config.with(Map.of(ConfigKey.COMPATIBILITY_LEVEL, level)), ConfigKey.COMPATIBILITY_LEVEL.field());
+    }
+
+    private static ObjectNode toJson(Config config, String levelField) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        config.values().forEach((key, value) -> {
+            switch (key) {
+                case COMPATIBILITY_LEVEL -> json.put(levelField, value);
+                case COMPATIBILITY_POLICY, COMPATIBILITY_GROUP, ALIAS -> json.put(key.field(), value);
+                case NORMALIZE -> json.put(key.field(), Boolean.parseBoolean(value));
+                case DEFAULT_METADATA, OVERRIDE_METADATA, DEFAULT_RULE_SET, OVERRIDE_RULE_SET ->
+                    SchemaJson.putStored(json, key.field(), value);
+            }
+        });
+        return json;
+    }
+}

@@ -1,0 +1,81 @@
+package io.chronik.registry.api;
+
+import io.chronik.registry.state.RegistryState;
+import io.chronik.registry.state.Schema;
+import io.chronik.schemas.CompatibilityCheck;
+import io.chronik.schemas.CompatibilityReport;
+import io.chronik.schemas.InvalidSchemaException;
+import io.chronik.schemas.ParsedSchema;
+import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.Strictness;
+import org.jspecify.annotations.Nullable;
+
+/// Parses and compares schemas, and keeps recent results in bounded caches. Thread-safe; the slow work runs outside any
+/// lock. Results are cached by the schemas' texts, so no change of the state can make them stale.
+public final class ParsedSchemas {
+    private static final long MAX_PARSED_BYTES = 24L * 1024 * 1024;
+    private static final long MAX_REPORT_BYTES = 4L * 1024 * 1024;
+
+    /// A parsed schema takes several times the heap of its text.
+    private static final int PARSED_BYTES_PER_CHAR = 12;
+
+    private static final int ENTRY_BYTES = 1024;
+
+    private record Parse(SchemaSource source, Strictness strictness) {}
+
+    private record Comparison(SchemaSource proposed, SchemaSource old, CompatibilityCheck check) {}
+
+    private final SchemaParsing parser;
+    private final BoundedCache<Parse, ParsedSchema> parsed = new BoundedCache<>(MAX_PARSED_BYTES);
+    private final BoundedCache<Comparison, CompatibilityReport> reports = new BoundedCache<>(MAX_REPORT_BYTES);
+
+    public ParsedSchemas(SchemaParsing parser) {
+        this.parser = parser;
+    }
+
+    /// Parses a registered schema unless it is cached. That can be slow, so do not call this on an event loop.
+    public ParsedSchema get(RegistryState state, Schema schema) throws InvalidSchemaException {
+        return parse(state.source(schema), Strictness.LENIENT);
+    }
+
+    /// Like [#get], but never parses.
+    public @Nullable ParsedSchema cached(RegistryState state, Schema schema) {
+        try {
+            return parsed.get(new Parse(state.source(schema), Strictness.LENIENT));
+        } catch (InvalidSchemaException e) {
+            return null;
+        }
+    }
+
+    ParsedSchema parse(SchemaSource source, Strictness strictness) throws InvalidSchemaException {
+        Parse key = new Parse(source, strictness);
+        ParsedSchema schema = parsed.get(key);
+        if (schema == null) {
+            schema = parser.parse(source, strictness);
+            parsed.put(key, schema, ENTRY_BYTES + PARSED_BYTES_PER_CHAR * chars(source));
+        }
+        return schema;
+    }
+
+    /// @param parsedProposal what `proposed` was parsed to
+    /// @throws InvalidSchemaException if `old` cannot be parsed
+    CompatibilityReport compare(
+            SchemaSource proposed, ParsedSchema parsedProposal, SchemaSource old, CompatibilityCheck check)
+            throws InvalidSchemaException {
+        Comparison key = new Comparison(proposed, old, check);
+        CompatibilityReport report = reports.get(key);
+        if (report == null) {
+            report = parsedProposal.checkCompatibility(parse(old, Strictness.LENIENT), check);
+            long findings = (long) report.problems().size() + report.warnings().size();
+            reports.put(key, report, ENTRY_BYTES * (1 + findings) + chars(proposed) + chars(old));
+        }
+        return report;
+    }
+
+    private static long chars(SchemaSource source) {
+        long chars = source.text().length();
+        for (SchemaSource.Dependency dependency : source.dependencies())
+            chars += dependency.text().length();
+        return chars;
+    }
+}

@@ -1,0 +1,112 @@
+package io.chronik.registry.api;
+
+import io.chronik.registry.contract.Guids;
+import io.chronik.registry.contract.SchemaMetadata;
+import io.chronik.registry.state.Change;
+import io.chronik.registry.state.Mode;
+import io.chronik.registry.state.Schema;
+import io.chronik.registry.state.SchemaContent;
+import io.chronik.registry.state.SubjectName;
+import io.chronik.registry.state.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/// Decides `POST /subjects/{subject}/versions`.
+final class Registration {
+    private Registration() {}
+
+    static Decision register(Exchange exchange) {
+        SubjectName subject = exchange.subject();
+        RegistryLimits.checkSubject(subject);
+        SchemaRequest request = SchemaRequest.read(exchange);
+        boolean importing = exchange.state().effectiveMode(subject) == Mode.IMPORT;
+        int requestedId = request.body().integer("id");
+        if (importing && requestedId > 0) return SchemaImport.decide(exchange, request);
+
+        // Serializers register their schema at every start. That succeeds in any mode, because it changes nothing.
+        Candidate candidate = Candidate.of(exchange, request);
+        int requestedNumber = request.body().integer("version");
+        Optional<Version> existing = candidate
+                .findVersion(false)
+                .filter(version -> requestedId <= 0 || requestedId == version.id())
+                .filter(version -> requestedNumber <= 0 || requestedNumber == version.number());
+        if (existing.isPresent()) {
+            Version version = existing.get();
+            return Decision.reply(SchemaJson.version(exchange, subject, version, exchange.schemaOf(subject, version)));
+        }
+
+        exchange.requireWritable(subject);
+        if (importing) {
+            throw ErrorCode.NOT_PERMITTED.because("Subject '" + subject + "' is in import mode, so a new schema needs"
+                    + " an id. Send one, or set the mode to READWRITE.");
+        }
+        if (requestedId > 0) {
+            throw ErrorCode.NOT_PERMITTED.because("Subject '" + subject + "' is not in import mode, so the registry"
+                    + " assigns the id. Leave out the id, or set the mode to IMPORT.");
+        }
+        return addVersion(exchange, candidate, requestedNumber);
+    }
+
+    /// Soft-deleted versions keep their numbers.
+    static int nextNumber(Exchange exchange) {
+        int last = exchange.state()
+                .subject(exchange.subject())
+                .latest(true)
+                .map(Version::number)
+                .orElse(0);
+        if (last == Integer.MAX_VALUE) {
+            throw ErrorCode.NOT_PERMITTED.because("Subject '" + exchange.subject()
+                    + "' has the highest possible version number. Use another subject.");
+        }
+        return last + 1;
+    }
+
+    static void requireRoomForVersion(Exchange exchange) {
+        if (exchange.state().subject(exchange.subject()).versions().size() >= RegistryLimits.MAX_VERSIONS) {
+            throw ErrorCode.NOT_PERMITTED.because("Subject '" + exchange.subject() + "' has reached the limit of "
+                    + RegistryLimits.MAX_VERSIONS + " versions. Delete some permanently.");
+        }
+    }
+
+    private static Decision addVersion(Exchange exchange, Candidate candidate, int requestedNumber) {
+        SubjectName subject = exchange.subject();
+        candidate.requireRegistrable();
+        requireRoomForVersion(exchange);
+        int number = nextNumber(exchange);
+        if (requestedNumber > 0 && requestedNumber != number) {
+            throw ErrorCode.INVALID_SCHEMA.because("The request asks for version " + requestedNumber
+                    + ", but the next version of subject '" + subject + "' is " + number + ".");
+        }
+        SchemaContent effective = candidate.effective();
+        SchemaContent content =
+                effective.withContract(SchemaMetadata.withVersion(effective.metadata(), number), effective.ruleSet());
+        RegistryLimits.checkContent(content);
+        Compatibility compatibility = Compatibility.withSubject(exchange, candidate);
+        compatibility.require();
+
+        List<Change> changes = new ArrayList<>();
+        Schema schema = candidate.equalSchemas(content).findFirst().orElse(null);
+        if (schema == null) {
+            UUID guid = Guids.of(content);
+            schema = new Schema(subject.context(), nextId(exchange), guid, guid, content);
+            changes.add(new Change.SetLastId(schema.context(), schema.id()));
+            changes.add(new Change.SetSchema(schema.key(), schema));
+        }
+        Version version = new Version(number, schema.id(), schema.guid(), exchange.nowMs(), false);
+        changes.add(new Change.SetVersion(subject, number, version));
+        return Decision.write(
+                changes, compatibility.addWarnings(SchemaJson.version(exchange, subject, version, schema)));
+    }
+
+    private static int nextId(Exchange exchange) {
+        String context = exchange.subject().context();
+        int last = exchange.state().lastId(context);
+        if (last == Integer.MAX_VALUE) {
+            throw ErrorCode.NOT_PERMITTED.because("Context '" + context + "' has used the highest possible id."
+                    + " Register the schema in another context, or import it with an unused id.");
+        }
+        return last + 1;
+    }
+}

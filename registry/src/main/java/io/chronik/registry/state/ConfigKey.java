@@ -1,0 +1,28 @@
+package io.chronik.registry.state;
+
+/// The settings of a subject, a context or the whole registry. The names are stored.
+public enum ConfigKey {
+    COMPATIBILITY_LEVEL("compatibilityLevel"),
+    /// `STRICT` or `LENIENT`.
+    COMPATIBILITY_POLICY("compatibilityPolicy"),
+    /// A metadata property. Only versions that agree on its value are compared.
+    COMPATIBILITY_GROUP("compatibilityGroup"),
+    NORMALIZE("normalize"),
+    /// Another subject that this name stands for.
+    ALIAS("alias"),
+    DEFAULT_METADATA("defaultMetadata"),
+    OVERRIDE_METADATA("overrideMetadata"),
+    DEFAULT_RULE_SET("defaultRuleSet"),
+    OVERRIDE_RULE_SET("overrideRuleSet");
+
+    private final String field;
+
+    ConfigKey(String field) {
+        this.field = field;
+    }
+
+    /// The name in the REST API.
+    public String field() {
+        return field;
+    }
+}
