@@ -13,10 +13,26 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-base</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-replication</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-schemas</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- The version that /v1/metadata/version reports. -->
+          <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.registry.api.Routes;
 import io.chronik.server.Node;
 import io.chronik.server.config.loader.NodeConfigLoader;
 import io.chronik.server.config.loader.StartFlags;
@@ -81,6 +82,22 @@ class NodeReferenceTest {
                                 .filter(name -> !route.path().parameterNames().contains(name)))));
 
         assertTable("http-api.md", row("Route", "Access", "Description", "Parameters"), rows);
+    }
+
+    @Test
+    void registryTableMatchesItsRoutes() throws IOException {
+        Stream<String> rows = Routes.all().stream()
+                .map(route -> row(
+                        code(Stream.of(route.method() + " " + route.pattern())),
+                        switch (route.scope()) {
+                            case NONE -> "None";
+                            case SUBJECT -> route.access() + " on the subject";
+                            case FILTERED -> route.access() + " on each subject returned";
+                            case GLOBAL -> route.access() + " on the cluster";
+                        },
+                        route.description(),
+                        code(route.parameters().stream().map(parameter -> parameter.name()))));
+        assertTable("schema-registry-api.md", row("Route", "ACL", "Description", "Parameters"), rows);
     }
 
     @Test

@@ -41,6 +41,8 @@ class ArchitectureTest {
                 "transactions",
                 "security",
                 "console",
+                "schemas",
+                "registry",
                 "cli")) {
             assertThat(CLASSES.stream().map(JavaClass::getPackageName))
                     .anyMatch(name -> name.startsWith("io.chronik." + module));
@@ -111,9 +113,13 @@ class ArchitectureTest {
         mayUse("metadata", "base");
         mayUse("replication", "base", "log");
         mayUse("coordinators", "base", "metadata");
-        mayUse("admin", "base");
+        mayUse("schemas", "base");
+        mayUse("admin", "base", "schemas");
         String[] core = {"base", "log", "metadata", "replication", "coordinators", "admin", "server"};
-        for (String module : List.of("server", "groups", "transactions", "security", "console")) mayUse(module, core);
+        for (String module : List.of("server", "groups", "transactions", "security")) mayUse(module, core);
+        String[] coreAndSchemas =
+                Stream.concat(Stream.of(core), Stream.of("schemas")).toArray(String[]::new);
+        for (String module : List.of("registry", "console")) mayUse(module, coreAndSchemas);
     }
 
     private static void mayUse(String module, String... others) {

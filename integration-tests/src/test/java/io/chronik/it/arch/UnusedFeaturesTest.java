@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("node")
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
-            " ((?:io\\.chronik\\.(?:groups|transactions|console)|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
+            " ((?:io\\.chronik\\.(?:groups|transactions|console|registry|schemas)|org\\.apache\\.avro|com\\.squareup"
+                    + "|com\\.google\\.protobuf|com\\.networknt|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 
     @Test
     void theirImplementationIsLoadedByTheFirstRequest(@TempDir Path directory) throws Exception {
@@ -39,11 +40,13 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.api.GroupAuthorization",
                             "io.chronik.groups.api.OffsetAuthorization",
                             "io.chronik.groups.api.GroupChanges",
+                            "io.chronik.registry.RegistryFeature",
                             "io.chronik.transactions.TransactionsFeature",
                             "io.chronik.transactions.api.TransactionAuthorization",
                             "io.chronik.transactions.api.TransactionChanges",
                             // The JVM loads, without linking them, the types that the lambdas of a feature return.
                             "io.chronik.groups.api.GroupApis",
+                            "io.chronik.registry.service.NodeRegistry",
                             "io.chronik.transactions.api.TransactionApis",
                             "io.chronik.transactions.TransactionMetrics",
                             "io.chronik.transactions.coordinator.TransactionMeter");

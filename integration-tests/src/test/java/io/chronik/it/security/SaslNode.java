@@ -8,6 +8,7 @@ import io.chronik.it.node.TempDirs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -27,6 +28,10 @@ final class SaslNode implements Node, AutoCloseable {
 
     /// Logins by SCRAM-SHA-256 count for `maxSessionMs`; 0: for ever.
     SaslNode(long maxSessionMs) throws IOException {
+        this(maxSessionMs, _ -> {});
+    }
+
+    SaslNode(long maxSessionMs, Consumer<NodeProcess> setUp) throws IOException {
         Path keys = directory.resolve("keys.json");
         tokens.writeKeys(keys);
         process = Nodes.quick(NodeProcess.in(directory))
@@ -40,8 +45,9 @@ final class SaslNode implements Node, AutoCloseable {
                 .set(OF_LISTENER + "oauthbearer.sasl.jaas.config", BEARER + " required;")
                 .set("sasl.oauthbearer.jwks.endpoint.url", keys.toUri().toString())
                 .set("sasl.oauthbearer.expected.issuer", Tokens.ISSUER)
-                .set("sasl.oauthbearer.expected.audience", Tokens.AUDIENCE)
-                .start();
+                .set("sasl.oauthbearer.expected.audience", Tokens.AUDIENCE);
+        setUp.accept(process);
+        process.start();
         try (Admin admin = Clients.admin(this, plain("admin", "admin-secret"))) {
             for (ScramMechanism mechanism : List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512))
                 add(admin, mechanism, "alice", "alice-secret");

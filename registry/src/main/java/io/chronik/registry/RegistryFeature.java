@@ -1,0 +1,145 @@
+package io.chronik.registry;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.admin.carrier.RegistryCodec;
+import io.chronik.base.Lazy;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.registry.cluster.PeerCodec;
+import io.chronik.registry.http.RegistryHttpApi;
+import io.chronik.registry.service.NodeRegistry;
+import io.chronik.registry.service.RegistryMetrics;
+import io.chronik.server.config.HostPort;
+import io.chronik.server.config.HttpConfig;
+import io.chronik.server.config.Listeners;
+import io.chronik.server.config.NodeSettings;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.feature.Feature;
+import io.chronik.server.feature.NodeContext;
+import io.chronik.server.feature.ServingContext;
+import io.chronik.server.http.HttpApi;
+import io.chronik.server.http.Mount;
+import io.chronik.server.http.auth.AnonymousAccess;
+import io.chronik.server.http.auth.ClientAuthenticator;
+import io.chronik.server.http.protocol.Request;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Adds the schema registry to a node. The rest of the registry is loaded by its first request.
+///
+/// `chronik.registry.enable=false` only keeps clients out. The node may still be the leader of the registry's topic,
+/// so it always serves other nodes.
+public final class RegistryFeature implements Feature {
+    private static final String ENABLE = "chronik.registry.enable";
+
+    /// The paths of the HTTP port that belong to the registry.
+    static final List<String> PATH_PREFIXES = List.of(
+            "/subjects",
+            "/schemas",
+            "/config",
+            "/mode",
+            "/compatibility",
+            "/contexts",
+            "/associations",
+            "/exporters",
+            "/dek-registry",
+            "/v1/metadata/id",
+            "/v1/metadata/version");
+
+    private volatile @Nullable Lazy<NodeRegistry> registry;
+    private volatile @Nullable ServingContext serving;
+
+    @Override
+    public String name() {
+        return "registry";
+    }
+
+    @Override
+    public void checkSettings(NodeSettings settings, List<String> problems) {
+        if (!settings.flag(ENABLE)
+                && !settings.text(HttpConfig.REGISTRY_LISTENER).orElse("off").equals("off")) {
+            problems.add(HttpConfig.REGISTRY_LISTENER + " is set, but " + ENABLE + " is false; remove one of them");
+        }
+    }
+
+    @Override
+    public void configure(NodeContext node) {
+        node.metrics().register(families -> RegistryMetrics.collect(families, metricsIfUsed()));
+        if (node.config().settings().flag(ENABLE)) {
+            Listeners listeners = node.config().listeners();
+            node.router()
+                    .mount(new Mount(
+                            PATH_PREFIXES,
+                            RegistryFeature::isFromRegistryClient,
+                            httpApi(node, listeners.http()),
+                            httpApi(node, listeners.registry())));
+        }
+    }
+
+    @Override
+    public void install(ClusterContext cluster) {
+        Lazy<NodeRegistry> lazy = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeRegistry(cluster)));
+        registry = lazy;
+        cluster.node().health().add(() -> findings(cluster.metadata(), cluster.nodeId()));
+        cluster.apis()
+                .addInterBrokerExtension(
+                        PeerCodec.TAG,
+                        request -> Thread.startVirtualThread(
+                                request.guarded(() -> lazy.get().peerHandler().handle(request))));
+        if (cluster.node().config().settings().flag(ENABLE)) {
+            cluster.apis()
+                    .addExtension(
+                            RegistryCodec.TAG,
+                            request -> Thread.startVirtualThread(request.guarded(
+                                    () -> lazy.get().carrierHandler().handle(request))));
+        }
+    }
+
+    @Override
+    public void start(ServingContext started) {
+        serving = started;
+    }
+
+    private Lazy<HttpApi> httpApi(NodeContext node, @Nullable HostPort bind) {
+        return new Lazy<>(() -> {
+            AnonymousAccess anonymous = AnonymousAccess.of(node.config(), bind);
+            return new RegistryHttpApi(() -> started(anonymous), node.router().buffers());
+        });
+    }
+
+    private Optional<RegistryHttpApi.Started> started(AnonymousAccess anonymous) {
+        return Optional.ofNullable(serving)
+                .map(node -> new RegistryHttpApi.Started(
+                        requireNonNull(registry).get().service(),
+                        new ClientAuthenticator(node.cluster().security().httpUsers(), anonymous)));
+    }
+
+    /// `/` also has the console's page and a list of the probes, so the registry gets it only if JSON is accepted.
+    private static boolean isFromRegistryClient(Request request) {
+        String types = (request.header("Accept") + "," + request.header("Content-Type")).toLowerCase(Locale.ROOT);
+        return types.contains("vnd.schemaregistry")
+                || (request.path().equals("/") && types.contains("application/json"));
+    }
+
+    private @Nullable RegistryMetrics metricsIfUsed() {
+        Lazy<NodeRegistry> lazy = registry;
+        return lazy == null || lazy.ifBuilt().isEmpty() ? null : lazy.get().metrics();
+    }
+
+    /// Only the controller reports it, so that it appears once.
+    private static List<String> findings(MetadataService metadata, int nodeId) {
+        PartitionImage partition = metadata.image()
+                .topic(InternalTopics.SCHEMAS)
+                .map(topic -> topic.partitions().getFirst())
+                .orElse(null);
+        if (partition == null || partition.hasLeader() || metadata.controllerId() != nodeId) {
+            return List.of();
+        }
+        return List.of("the schema registry is unavailable, because its topic " + InternalTopics.SCHEMAS
+                + " has no leader: start one of the nodes " + partition.isr());
+    }
+}

@@ -1,0 +1,53 @@
+package io.chronik.registry.cluster;
+
+import io.chronik.registry.cluster.PeerMessage.Probe;
+import io.chronik.registry.cluster.PeerMessage.Standing;
+import io.chronik.registry.store.Deadline;
+import io.chronik.server.peer.PeerNetwork;
+import io.chronik.server.peer.PeerNetwork.Purpose;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+
+/// Sends [PeerMessage]s to other nodes.
+public record Peers(int self, PeerNetwork network) {
+
+    /// Completes with an empty response if the node is starting or runs a release without the registry.
+    CompletableFuture<Optional<PeerMessage>> send(int nodeId, Purpose purpose, PeerMessage request, Deadline deadline) {
+        var carrier = new DescribeClusterRequest.Builder(PeerCodec.put(new DescribeClusterRequestData(), request));
+        return network.to(nodeId, purpose)
+                .send(carrier, Math.max(1, deadline.remainingMs()))
+                .thenApply(response -> {
+                    response.release().run();
+                    var data = (DescribeClusterResponseData) response.body().data();
+                    if (data.errorCode() != Errors.NONE.code()) {
+                        throw Errors.forCode(data.errorCode()).exception();
+                    }
+                    return PeerCodec.get(data);
+                })
+                .toCompletableFuture();
+    }
+
+    /// Blocks until each of `nodeIds`, other than this node, has reported its standing. Returns whether that is
+    /// `expected` on all.
+    boolean allReport(Standing expected, List<Integer> nodeIds, Deadline deadline, BooleanSupplier canSucceed) {
+        Map<Integer, CompletableFuture<Optional<PeerMessage>>> responses = new TreeMap<>();
+        for (int nodeId : nodeIds) {
+            if (nodeId != self) {
+                responses.put(nodeId, send(nodeId, Purpose.REGISTRY_PROBES, new Probe(), deadline));
+            }
+        }
+        return responses.entrySet().stream()
+                .allMatch(response -> deadline.await(
+                                response.getValue(), "the request to node " + response.getKey(), canSucceed)
+                        .orElse(Standing.NO_TOPIC)
+                        .equals(expected));
+    }
+}

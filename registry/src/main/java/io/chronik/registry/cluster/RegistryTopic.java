@@ -1,0 +1,106 @@
+package io.chronik.registry.cluster;
+
+import io.chronik.coordinators.InternalTopic;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.registry.store.Deadline;
+import io.chronik.registry.store.RegistryUnavailableException;
+import io.chronik.replication.Partition;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.coordinator.InternalTopicCreator;
+import io.chronik.server.partitions.PartitionRegistry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.TopicConfig;
+
+/// The internal topic that holds the registry's state in its only partition. Thread-safe.
+public final class RegistryTopic {
+    private static final int MIB = 1 << 20;
+    /// The topic's own configs, so that no default of the cluster can delete, delay or reject a schema.
+    private static final Map<String, String> CONFIGS = Map.of(
+            TopicConfig.CLEANUP_POLICY_CONFIG,
+            TopicConfig.CLEANUP_POLICY_COMPACT,
+            TopicConfig.COMPRESSION_TYPE_CONFIG,
+            "uncompressed",
+            TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
+            "false",
+            TopicConfig.DELETE_RETENTION_MS_CONFIG,
+            Long.toString(TimeUnit.DAYS.toMillis(1)),
+            TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
+            Integer.toString(16 * MIB),
+            TopicConfig.SEGMENT_BYTES_CONFIG,
+            Integer.toString(32 * MIB));
+
+    private final MetadataService metadata;
+    private final PartitionRegistry replicas;
+    private final InternalTopicCreator creator;
+    /// The current or latest creation, which concurrent first writes share. Guarded by this.
+    private CompletableFuture<Void> creation = CompletableFuture.completedFuture(null);
+
+    public RegistryTopic(MetadataService metadata, PartitionRegistry replicas, short replicationFactor) {
+        this.metadata = metadata;
+        this.replicas = replicas;
+        this.creator = new InternalTopicCreator(
+                metadata,
+                new InternalTopic(
+                        InternalTopics.SCHEMAS, 1, replicationFactor, CONFIGS, MetadataVersions.SCHEMA_REGISTRY));
+    }
+
+    /// Empty while the topic does not exist in this node's metadata.
+    public Optional<Uuid> id() {
+        return image().map(TopicImage::id);
+    }
+
+    /// The leader in this node's metadata, or [PartitionImage#NO_LEADER].
+    int leader() {
+        return image().map(topic -> topic.partitions().getFirst().leader()).orElse(PartitionImage.NO_LEADER);
+    }
+
+    /// This node's replica, in any role.
+    Optional<Partition> replica() {
+        return id().flatMap(id -> replicas.find(new TopicIdPartition(id, 0, InternalTopics.SCHEMAS)));
+    }
+
+    List<Integer> unfencedNodes() {
+        return metadata.image().nodes().values().stream()
+                .filter(node -> !node.fenced())
+                .map(NodeImage::id)
+                .toList();
+    }
+
+    private Optional<TopicImage> image() {
+        return metadata.image().topic(InternalTopics.SCHEMAS);
+    }
+
+    /// Whether the topic exists, and all nodes are known to support it.
+    public boolean isReady() {
+        return id().isPresent() && MetadataVersions.finalized(metadata.image()) >= MetadataVersions.SCHEMA_REGISTRY;
+    }
+
+    /// Blocks until the topic [is ready][#isReady()].
+    ///
+    /// @throws RegistryUnavailableException if it cannot be created, or a node's release is too old for it
+    public void create(Deadline deadline) {
+        try {
+            deadline.await(sharedCreation(), "the creation of its topic");
+        } catch (RegistryUnavailableException failure) {
+            throw new RegistryUnavailableException(
+                    RegistryUnavailableException.STORE_FAILED, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private synchronized CompletableFuture<Void> sharedCreation() {
+        if (creation.isDone()) {
+            creation = creator.ensureExists();
+        }
+        return creation;
+    }
+}

@@ -1,0 +1,55 @@
+package io.chronik.registry.service;
+
+import io.chronik.admin.carrier.RegistryCodec;
+import io.chronik.schemas.protocol.RegistryResponse;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.net.ClientRequest;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+
+/// Serves the registry requests that the CLI and the console send over the Kafka protocol, as the principal of
+/// their connection. Thread-safe.
+public final class CarrierHandler {
+    /// The limit of an HTTP request's body.
+    private static final int MAX_BODY_BYTES = 4 << 20;
+    private static final int MAX_CONCURRENT = 1_000;
+
+    private final RegistryService service;
+    private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
+
+    CarrierHandler(RegistryService service) {
+        this.service = service;
+    }
+
+    /// Blocks, so call it on a virtual thread.
+    public void handle(ClientRequest request) {
+        RegistryResponse response = respond(request);
+        request.reply(new DescribeClusterResponse(RegistryCodec.withField(
+                new DescribeClusterResponseData(), RegistryCodec.TAG, out -> RegistryCodec.write(out, response))));
+    }
+
+    private RegistryResponse respond(ClientRequest request) {
+        ByteBuffer field =
+                RegistryCodec.field(request.body().data(), RegistryCodec.TAG).orElseThrow();
+        if (field.remaining() > MAX_BODY_BYTES) {
+            return RegistryResponse.error(
+                    413, "The request is too large: the limit is " + (MAX_BODY_BYTES >> 20) + " MiB");
+        }
+        if (!slots.tryAcquire()) {
+            return RegistryResponse.error(
+                    503,
+                    "This node is busy: it serves at most " + MAX_CONCURRENT
+                            + " registry requests at a time; try again");
+        }
+        try {
+            return service.handle(RegistryCodec.readRequest(field), Caller.of(request));
+        } catch (BufferUnderflowException malformed) {
+            return RegistryResponse.error(400, "The request is malformed, or has too many parameters");
+        } finally {
+            slots.release();
+        }
+    }
+}

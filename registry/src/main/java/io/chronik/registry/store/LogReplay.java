@@ -1,0 +1,67 @@
+package io.chronik.registry.store;
+
+import io.chronik.registry.state.LogRecord;
+import io.chronik.registry.state.RegistryState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
+
+/// Brings a [Snapshot] up to the leader's high watermark.
+///
+/// Compaction removes tombstones, so a snapshot that has fallen behind cannot always be continued. It can be if no
+/// offset after it is missing. Otherwise the state is loaded again from the start of the log.
+final class LogReplay {
+    private LogReplay() {}
+
+    /// @param log reads the log of the topic `topicId` from an offset
+    /// @throws RegistryUnavailableException if `log` throws it, or is a former leader's
+    static Snapshot catchUp(Snapshot base, Uuid topicId, LongFunction<LogChunk> log) {
+        Snapshot at = base.topicId().equals(topicId) ? base : Snapshot.empty(topicId);
+        boolean isFromStart = at.endOffset() == 0;
+        while (true) {
+            LogChunk chunk = log.apply(at.endOffset());
+            boolean isBehind = chunk.uncleanEpoch() < at.uncleanEpoch() || chunk.highWatermark() < at.endOffset();
+            if (isBehind && !chunk.isConfirmed()) {
+                throw RegistryUnavailableException.noLeader("the node that was asked is not the leader any more");
+            }
+            Decoded decoded = Decoded.of(chunk, at.endOffset());
+            boolean hasDiverged = isBehind || chunk.uncleanEpoch() != at.uncleanEpoch();
+            if (at.endOffset() > 0 && (hasDiverged || (!isFromStart && decoded.hasGap(at.endOffset())))) {
+                at = Snapshot.empty(topicId);
+                isFromStart = true;
+                continue;
+            }
+            RegistryState state =
+                    decoded.records.isEmpty() ? at.state() : at.state().apply(decoded.records);
+            at = new Snapshot(topicId, chunk.uncleanEpoch(), decoded.endOffset, state);
+            if (at.endOffset() >= chunk.highWatermark()) {
+                return at;
+            }
+        }
+    }
+
+    private record Decoded(List<LogRecord> records, long endOffset) {
+        static Decoded of(LogChunk chunk, long fromOffset) {
+            List<LogRecord> records = new ArrayList<>();
+            long endOffset = chunk.highWatermark();
+            for (RecordBatch batch : chunk.records().batches()) {
+                batch.ensureValid();
+                for (Record record : batch) {
+                    if (record.offset() >= fromOffset) {
+                        records.add(new LogRecord(Utils.toArray(record.key()), Utils.toNullableArray(record.value())));
+                    }
+                }
+                endOffset = batch.nextOffset();
+            }
+            return new Decoded(records, endOffset);
+        }
+
+        boolean hasGap(long fromOffset) {
+            return records.size() != endOffset - fromOffset;
+        }
+    }
+}
