@@ -6,6 +6,7 @@ import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaSource.Dependency;
 import io.chronik.schemas.Strictness;
+import io.chronik.schemas.avro.AvroSchemas;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class SchemaParser {
     public static ParsedSchema parse(SchemaSource source, Strictness strictness) throws InvalidSchemaException {
         SchemaSource checked = check(source);
         return switch (checked.type()) {
-            case AVRO -> unsupported(checked);
+            case AVRO -> AvroSchemas.parse(checked, strictness);
 
             case PROTOBUF -> unsupported(checked);
 

@@ -32,6 +32,8 @@ public final class LogSetUp extends ContextAwareBase implements Configurator {
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(ours.isGreaterOrEqual(Level.WARN) ? ours : Level.WARN);
         root.addAppender(output);
+        // Avro warns about flaws in users' schemas, and quotes them, each time it parses one.
+        context.getLogger("org.apache.avro").setLevel(Level.ERROR);
         Logger chronik = context.getLogger(OURS);
         chronik.setLevel(ours);
         if (format.isEmpty())

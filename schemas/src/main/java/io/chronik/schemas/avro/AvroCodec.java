@@ -1,0 +1,75 @@
+package io.chronik.schemas.avro;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.PayloadCodec;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.apache.avro.Schema;
+
+/// The payloads of one Avro schema. If the whole schema is `bytes`, the payload is the bytes without a length, as
+/// Confluent's serializers write it.
+final class AvroCodec implements PayloadCodec {
+    private final AvroType root;
+    private final boolean rawBytes;
+
+    AvroCodec(AvroType root) {
+        this.root = root;
+        this.rawBytes = root.kind() == Schema.Type.BYTES;
+    }
+
+    @Override
+    public void validate(ByteBuffer payload) throws InvalidPayloadException {
+        if (rawBytes) {
+            return;
+        }
+        try {
+            BinaryInput in = new BinaryInput(payload);
+            PayloadValidator.check(root, in, 0);
+            in.expectEnd();
+        } catch (Mismatch e) {
+            throw invalid(e);
+        }
+    }
+
+    @Override
+    public String toJson(ByteBuffer payload) throws InvalidPayloadException {
+        validate(payload);
+        BoundedText text = new BoundedText();
+        try (JsonGenerator out = AvroJson.generator(text)) {
+            AvroToJson decoder = new AvroToJson(new BinaryInput(payload), out);
+            if (rawBytes) {
+                decoder.copyBytes(root, payload.remaining());
+            } else {
+                decoder.copy(root, 0);
+            }
+        } catch (Mismatch e) {
+            throw invalid(e);
+        } catch (IOException tooLarge) {
+            throw new InvalidPayloadException(String.valueOf(tooLarge.getMessage()));
+        }
+        return text.toString();
+    }
+
+    @Override
+    public byte[] fromJson(String json) throws InvalidPayloadException {
+        JsonNode value = AvroJson.readPayload(json);
+        try {
+            byte[] encoded = new JsonToAvro(json.length()).encode(root, value);
+            if (!rawBytes) {
+                return encoded;
+            }
+            int sizeBytes = new BinaryInput(ByteBuffer.wrap(encoded)).readLength();
+            return Arrays.copyOfRange(encoded, encoded.length - sizeBytes, encoded.length);
+        } catch (Mismatch e) {
+            throw invalid(e);
+        }
+    }
+
+    private InvalidPayloadException invalid(Mismatch mismatch) {
+        String name = root.kind() == Schema.Type.RECORD ? root.schema().getName() : "";
+        return new InvalidPayloadException(mismatch.describe(name));
+    }
+}

@@ -1,0 +1,158 @@
+package io.chronik.schemas.avro;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/// Encodes the JSON values that hold no others, for [JsonToAvro].
+final class JsonScalars {
+    private static final Set<String> NON_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+    private static final int MAX_LISTED_SYMBOLS = 20;
+
+    private JsonScalars() {}
+
+    /// @param isDefault the value is a default in a schema, where logical types have no notation of their own
+    static void write(AvroType type, JsonNode value, boolean isDefault, BinaryOutput out) throws Mismatch {
+        LogicalForm form = isDefault ? null : type.logicalForm();
+        switch (type.kind()) {
+            case NULL -> expect(value.isNull(), type, value);
+            case BOOLEAN -> {
+                expect(value.isBoolean(), type, value);
+                out.writeByte(value.asBoolean() ? 1 : 0);
+            }
+            case INT, LONG -> out.writeLong(integer(type, form, value));
+            case FLOAT -> out.writeLittleEndian(Float.floatToIntBits((float) real(type, value)), Float.BYTES);
+            case DOUBLE -> out.writeLittleEndian(Double.doubleToLongBits(real(type, value)), Double.BYTES);
+            case STRING -> {
+                expect(value.isTextual(), type, value);
+                out.writeWithLength(utf8(value.asText()));
+            }
+            case ENUM -> out.writeLong(ordinal(type, value));
+            case BYTES -> out.writeWithLength(bytes(type, form, value));
+            case FIXED -> writeFixed(type, form, value, isDefault, out);
+            case RECORD, ARRAY, MAP, UNION -> throw new IllegalArgumentException("not a scalar: " + type.kind());
+        }
+    }
+
+    static void expect(boolean matches, AvroType type, JsonNode value) throws Mismatch {
+        if (!matches) {
+            throw unexpected(type, value);
+        }
+    }
+
+    static Mismatch unexpected(AvroType type, JsonNode value) {
+        String found = switch (value.getNodeType()) {
+            case NULL -> "null";
+            case BOOLEAN -> "a boolean";
+            case NUMBER -> value.isIntegralNumber() ? "a whole number" : "a number with a fraction";
+            case STRING -> "a string";
+            case ARRAY -> "an array";
+            default -> "an object";
+        };
+        return new Mismatch("expected " + TypeNames.of(type.schema()) + ", found " + found);
+    }
+
+    /// JSON has no numbers for these, so they are strings.
+    static boolean isNonFinite(JsonNode value) {
+        return value.isTextual() && NON_FINITE.contains(value.asText());
+    }
+
+    static byte[] utf8(String text) throws Mismatch {
+        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            throw new Mismatch("a string has half of a surrogate pair, which UTF-8 cannot encode");
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static long integer(AvroType type, @Nullable LogicalForm form, JsonNode value) throws Mismatch {
+        long number;
+        if (form instanceof TimeForm time && value.isTextual()) {
+            number = time.encode(value.asText());
+        } else {
+            expect(value.isIntegralNumber(), type, value);
+            if (!value.canConvertToLong()) {
+                throw outOfRange(type);
+            }
+            number = value.asLong();
+        }
+        if (type.kind() == Schema.Type.INT && number != (int) number) {
+            throw outOfRange(type);
+        }
+        return number;
+    }
+
+    private static double real(AvroType type, JsonNode value) throws Mismatch {
+        if (isNonFinite(value)) {
+            return Double.parseDouble(value.asText());
+        }
+        expect(value.isNumber(), type, value);
+        double number = type.kind() == Schema.Type.FLOAT ? value.floatValue() : value.doubleValue();
+        // Avro turns the default "Infinity" into a double, whereas numbers in payloads are read as exact decimals.
+        if (Double.isInfinite(number) && !value.isDouble()) {
+            throw outOfRange(type);
+        }
+        return number;
+    }
+
+    private static int ordinal(AvroType type, JsonNode value) throws Mismatch {
+        expect(value.isTextual(), type, value);
+        if (!type.schema().hasEnumSymbol(value.asText())) {
+            List<String> symbols = type.schema().getEnumSymbols();
+            throw new Mismatch("expected a symbol of " + TypeNames.of(type.schema()) + ": "
+                    + TypeNames.list(symbols.stream(), MAX_LISTED_SYMBOLS));
+        }
+        return type.schema().getEnumOrdinal(value.asText());
+    }
+
+    private static byte[] bytes(AvroType type, @Nullable LogicalForm form, JsonNode value) throws Mismatch {
+        if (form instanceof DecimalForm decimal && DecimalForm.matches(value)) {
+            return decimal.encode(value);
+        }
+        expect(value.isTextual(), type, value);
+        String text = value.asText();
+        if (form instanceof UuidForm uuid && UuidForm.matches(text)) {
+            return uuid.encode(text);
+        }
+        if (text.chars().anyMatch(c -> c > 0xff)) {
+            throw new Mismatch("bytes are written as a string of the characters U+0000 to U+00FF, one for each byte");
+        }
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        // A mistyped number, such as "12,50", must not pass as the bytes of a much larger one.
+        if (form instanceof DecimalForm decimal
+                && DecimalForm.isPrintable(bytes)
+                && decimal.decode(bytes).precision() > decimal.precision()) {
+            throw new Mismatch("expected a number with at most " + decimal.precision() + " digits");
+        }
+        return bytes;
+    }
+
+    private static void writeFixed(
+            AvroType type, @Nullable LogicalForm form, JsonNode value, boolean isDefault, BinaryOutput out)
+            throws Mismatch {
+        int sizeBytes = type.schema().getFixedSize();
+        byte[] bytes = bytes(type, form, value);
+        if (isDefault) {
+            // Avro's Java reader cuts or pads a default of another size, and schemas rely on it.
+            out.write(Arrays.copyOf(bytes, Math.min(bytes.length, sizeBytes)));
+            out.fill(0, Math.max(0, sizeBytes - bytes.length));
+        } else if (form instanceof DecimalForm && DecimalForm.matches(value) && bytes.length <= sizeBytes) {
+            out.fill(bytes[0] < 0 ? -1 : 0, sizeBytes - bytes.length);
+            out.write(bytes);
+        } else if (bytes.length == sizeBytes) {
+            out.write(bytes);
+        } else {
+            throw new Mismatch(
+                    form instanceof UuidForm
+                            ? "expected a UUID such as 123e4567-e89b-12d3-a456-426614174000"
+                            : "expected " + sizeBytes + " bytes, found " + bytes.length);
+        }
+    }
+
+    private static Mismatch outOfRange(AvroType type) {
+        return new Mismatch("the value is out of the range of " + type.kind().getName());
+    }
+}
