@@ -130,6 +130,7 @@ public final class RegistryClient {
         body.put("version", version.version());
         body.put("id", version.id());
         body.put("guid", version.guid());
+        body.put("deleted", version.deleted());
         return calls.call(post(body, "subjects", version.subject(), "versions"), RegistryClient::readVersion);
     }
 
