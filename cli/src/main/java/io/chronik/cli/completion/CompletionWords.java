@@ -23,8 +23,8 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 ///
 /// - `>` for a subcommand;
 /// - `.` for an option without a value, and for `help`, which any command can follow;
-/// - `=a b` for an option with a value, and the values to offer. `@topics`, `@groups`, `@nodes`, `@transactions`
-///   and `@files` stand for names that the script looks up;
+/// - `=a b` for an option with a value, and the values to offer. `@topics`, `@groups`, `@nodes`, `@transactions`,
+///   `@subjects` and `@files` stand for names that the script looks up;
 /// - `~name` for an alias of `name`.
 ///
 /// The words `<1>` and `<*>` stand for one positional argument and for any number of them.
@@ -98,6 +98,8 @@ final class CompletionWords {
         }
         return switch (label) {
             case "TOPIC", "TOPIC[:P,P]" -> "@topics";
+            case "SUBJECT" -> "@subjects";
+            case "URL|FILE" -> "@files";
             case "GROUP" -> "@groups";
             case "ID" -> "@nodes";
             case "TRANSACTIONAL-ID" -> "@transactions";

@@ -1,5 +1,7 @@
 package io.chronik.cli.completion;
 
+import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.RegistryClient;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.output.HelpOption;
 import java.io.PrintWriter;
@@ -36,7 +38,8 @@ final class NamesCommand implements Callable<Integer> {
         topics,
         groups,
         nodes,
-        transactions
+        transactions,
+        subjects
     }
 
     @Spec
@@ -50,7 +53,7 @@ final class NamesCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "topics|groups|nodes|transactions", description = "The kind of names to print.")
+    @Parameters(paramLabel = "topics|groups|nodes|transactions|subjects", description = "The kind of names to print.")
     private Kind kind = Kind.topics;
 
     @Override
@@ -80,6 +83,7 @@ final class NamesCommand implements Callable<Integer> {
         try (Admin admin = connection.admin()) {
             return switch (kind) {
                 case topics -> admin.listTopics().names().get();
+                case subjects -> subjects();
                 case groups ->
                     admin.listGroups().all().get().stream()
                             .map(GroupListing::groupId)
@@ -93,6 +97,12 @@ final class NamesCommand implements Callable<Integer> {
                             .map(TransactionListing::transactionalId)
                             .toList();
             };
+        }
+    }
+
+    private List<String> subjects() {
+        try (RegistryConnection registry = new RegistryConnection(connection.clientProperties())) {
+            return new RegistryClient(registry::send).subjects(false);
         }
     }
 }

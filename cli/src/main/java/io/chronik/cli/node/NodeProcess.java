@@ -101,8 +101,11 @@ public final class NodeProcess {
     /// The node keeps running if the demo fails.
     private void runDemo() {
         Demo prepared = demo;
+        if (prepared == null) return;
         try {
-            if (prepared != null) prepared.run();
+            var _ = prepared.prepareSchemas(warning -> out.println("Note: " + warning));
+            out.flush();
+            prepared.run();
         } catch (RuntimeException e) {
             out.println("The demo stopped: " + AdminResults.reason(e));
             out.flush();

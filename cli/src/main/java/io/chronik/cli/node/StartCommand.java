@@ -107,7 +107,9 @@ public final class StartCommand implements Callable<Integer> {
             .type(Path.class)
             .paramLabel("FILE")
             .description("A JSON Lines file of topics to create if they do not exist, and their initial records:"
-                    + " {\"topic\":\"orders\", \"partitions\":3} and {\"topic\":\"orders\", \"value\":\"tea\"}."));
+                    + " {\"topic\":\"orders\", \"partitions\":3} and {\"topic\":\"orders\", \"value\":\"tea\"}."
+                    + " It can also register schemas, {\"subject\":\"orders-value\", \"schemaFile\":\"order.avsc\"},"
+                    + " which a record names with \"valueSubject\"."));
 
     private final OptionSpec demo =
             add(OptionSpec.builder("--demo").description("Run `chronik demo` inside the node."));

@@ -3,9 +3,13 @@ package io.chronik.cli.record;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.StartPoint;
+import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.Filter;
 import io.chronik.admin.record.FilterHint;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.SchemaCache;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.HelpOption;
@@ -38,7 +42,8 @@ import picocli.CommandLine.Spec;
         name = "consume",
         description = {
             "Consume records from topics and print them.",
-            "Prints one JSON object per record, only the value (-o text), or a custom format (-f)."
+            "Prints one JSON object per record, only the value (-o text), or a custom format (-f).",
+            "Keys and values with an Avro, Protobuf or JSON schema from the registry are printed and filtered as JSON."
         },
         footer = {
             "",
@@ -152,6 +157,9 @@ public final class ConsumeCommand implements Callable<Integer> {
                     + " timestamp, %%k key, %%s value, %%K key size, %%S value size, %%h headers, \\n newline.")
     private @Nullable String template;
 
+    @Option(names = "--raw", description = "Print and filter the stored bytes, also of records that have a schema.")
+    private boolean raw;
+
     @Option(names = "--debug", description = "Print stack traces and the Kafka client's log.")
     @SuppressWarnings("unused") // ErrorReporter looks for it in the arguments
     private boolean debug;
@@ -171,8 +179,9 @@ public final class ConsumeCommand implements Callable<Integer> {
                     new Offsets(admin, IsolationLevel.valueOf(isolation.name().toUpperCase(Locale.ROOT)));
             // Read the end offsets first, so that every record that exists when the command starts is printed.
             EndOffsetTracker ends = exitAtEnd ? EndOffsetTracker.at(offsets.ends(selected)) : EndOffsetTracker.never();
-            try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties)) {
-                ConsumeLoop loop = new ConsumeLoop(consumer, selection, printer, ends, count);
+            try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties);
+                    RegistryConnection registry = new RegistryConnection(properties)) {
+                ConsumeLoop loop = new ConsumeLoop(consumer, decoder(registry), selection, printer, ends, count);
                 if (group == null) {
                     loop.readFrom(offsets.of(from, selected));
                 } else {
@@ -191,10 +200,21 @@ public final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
+    /// The connection to the registry is opened by the first record that seems to have a schema.
+    private ConsumeDecoder decoder(RegistryConnection registry) {
+        RecordDecoder decoder = raw
+                ? RecordDecoder.NONE
+                : new RecordDecoder(new RegistryClient(registry::send), new SchemaCache(), System::currentTimeMillis);
+        return new ConsumeDecoder(decoder, this::warn);
+    }
+
     private void printHint(FilterHint hint) {
+        warn(hint.text() + hint.filter().map(" Try: "::concat).orElse(""));
+    }
+
+    private void warn(String message) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println("chronik: "
-                + OneLine.of(hint.text() + hint.filter().map(" Try: "::concat).orElse("")));
+        err.println("chronik: " + OneLine.of(message));
         err.flush();
     }
 
@@ -218,7 +238,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     private RecordPrinter.Rendering rendering() {
         if (template != null) {
             RecordFormat compiled = new RecordFormat(template);
-            return compiled::print;
+            return shown -> compiled.print(shown.record());
         }
         return format == Format.json ? RecordPrinter.JSON : RecordPrinter.VALUE;
     }

@@ -25,6 +25,7 @@ final class ConsumeLoop {
     private static final long LEAVE_TIMEOUT_MS = 5_000;
 
     private final Consumer<byte[], byte[]> consumer;
+    private final ConsumeDecoder decoder;
     private final RecordSelection selection;
     private final RecordPrinter printer;
     private final EndOffsetTracker ends;
@@ -35,11 +36,13 @@ final class ConsumeLoop {
     /// `limit` is the number of records to print, greater than zero.
     ConsumeLoop(
             Consumer<byte[], byte[]> consumer,
+            ConsumeDecoder decoder,
             RecordSelection selection,
             RecordPrinter printer,
             EndOffsetTracker ends,
             long limit) {
         this.consumer = consumer;
+        this.decoder = decoder;
         this.selection = selection;
         this.printer = printer;
         this.ends = ends;
@@ -112,8 +115,9 @@ final class ConsumeLoop {
                 if (printed >= limit) {
                     break;
                 }
-                if (selection.includes(record)) {
-                    printer.print(record);
+                ShownRecord shown = decoder.decode(record);
+                if (selection.includes(shown.record())) {
+                    printer.print(shown);
                     printed++;
                 }
                 next.put(

@@ -25,8 +25,11 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `chronik produce`.
 @Command(
@@ -41,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "  echo hello | chronik produce greetings",
             "  printf 'k1:v1\\nk2:v2\\n' | chronik produce greetings -K :",
             "  chronik produce logs -H host=web1 -z zstd -q < access.log",
+            "  echo '{\"id\":1}' | chronik produce orders --schema      encode with the subject orders-value",
             "",
             "Exits with 1 if any record was not acknowledged.",
         })
@@ -127,23 +131,34 @@ public final class ProduceCommand implements Callable<Integer> {
             description = "Print one summary line instead of one line per record.")
     private boolean quiet;
 
+    @Mixin
+    private final EncodingOptions encoding = new EncodingOptions();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
     @Override
     public Integer call() {
+        if (encoding.encodesKeys() && key == null && keyDelimiter.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "a key schema needs keys; pass -K or -k");
+        }
         List<Header> parsedHeaders = parseHeaders(headers);
         ProduceReport report = new ProduceReport(output, quiet);
         Failure stopped = null;
         long firstNonUtf8Line = 0;
         try (InputStream in = open();
                 Producer<byte[], byte[]> producer = new KafkaProducer<>(properties())) {
+            LineEncoder encoder = encoding.encoder(topic, connection::clientProperties);
             RecordReader reader = new RecordReader(in, syntax());
-            stopped = sendAll(producer, reader, parsedHeaders, report);
+            stopped = sendAll(producer, reader, encoder, parsedHeaders, report);
             firstNonUtf8Line = reader.firstLineOfNoText();
         } catch (IOException e) {
             throw new Failure("cannot read " + e.getMessage(), e);
         }
         // The producer is closed, so every record has completed.
         summarize(report);
-        if (firstNonUtf8Line > 0) {
+        if (firstNonUtf8Line > 0 && !encoding.encodesValues()) {
             output.err()
                     .println("chronik: line " + firstNonUtf8Line
                             + " is not valid UTF-8, and its bytes were produced unchanged; save the text as UTF-8,"
@@ -165,10 +180,18 @@ public final class ProduceCommand implements Callable<Integer> {
     /// Sends records until the input ends. Returns a failure such as a malformed line instead of throwing it, so
     /// that the earlier records are still completed and reported.
     private @Nullable Failure sendAll(
-            Producer<byte[], byte[]> producer, RecordReader reader, List<Header> headers, ProduceReport report) {
+            Producer<byte[], byte[]> producer,
+            RecordReader reader,
+            LineEncoder encoder,
+            List<Header> headers,
+            ProduceReport report) {
         try {
             for (Optional<RecordReader.Line> line = reader.next(); line.isPresent(); line = reader.next()) {
-                RecordReader.Line record = line.get();
+                RecordReader.Line record = encoder.encode(line.get(), reader.lineNumber(), !keyDelimiter.isEmpty())
+                        .orElse(null);
+                if (record == null) {
+                    continue;
+                }
                 report.onSent();
                 send(producer, new ProducerRecord<>(topic, partition, record.key(), record.value(), headers), report);
                 if (report.failed() > 0) {

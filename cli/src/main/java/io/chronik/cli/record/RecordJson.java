@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A record as one line of JSON. Keys, values and header values are strings when they are UTF-8; otherwise they are
 /// base64 and a field `keyEncoding` or `valueEncoding` beside them says `base64`. Nothing is lost either way.
+/// A decoded key or value is a string of JSON, with a field `keySchema` or `valueSchema` beside it.
 final class RecordJson {
     private RecordJson() {}
 
-    static String line(ConsumerRecord<byte[], byte[]> record) {
+    static String line(ShownRecord shown) {
+        ConsumerRecord<byte[], byte[]> record = shown.record();
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("topic", record.topic());
         fields.put("partition", record.partition());
@@ -26,7 +28,9 @@ final class RecordJson {
         fields.put("timestamp", record.timestamp());
         fields.put("timestampType", record.timestampType().toString());
         put(fields, "key", record.key());
+        fields.put("keySchema", shown.keySchema());
         put(fields, "value", record.value());
+        fields.put("valueSchema", shown.valueSchema());
         List<Map<String, @Nullable Object>> headers = new ArrayList<>();
         record.headers().forEach(header -> {
             Map<String, @Nullable Object> one = new LinkedHashMap<>();

@@ -10,13 +10,14 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 final class RecordPrinter {
     /// The bytes to print for a record.
     interface Rendering {
-        byte[] print(ConsumerRecord<byte[], byte[]> record);
+        byte[] print(ShownRecord shown);
     }
 
     private static final byte[] NOTHING = new byte[0];
 
-    static final Rendering JSON = record -> (RecordJson.line(record) + "\n").getBytes(UTF_8);
-    static final Rendering VALUE = record -> {
+    static final Rendering JSON = shown -> (RecordJson.line(shown) + "\n").getBytes(UTF_8);
+    static final Rendering VALUE = shown -> {
+        ConsumerRecord<byte[], byte[]> record = shown.record();
         byte[] value = record.value() == null ? NOTHING : record.value();
         byte[] line = java.util.Arrays.copyOf(value, value.length + 1);
         line[value.length] = '\n';
@@ -31,8 +32,8 @@ final class RecordPrinter {
         this.out = out;
     }
 
-    void print(ConsumerRecord<byte[], byte[]> record) throws IOException {
-        out.write(rendering.print(record));
+    void print(ShownRecord shown) throws IOException {
+        out.write(rendering.print(shown));
     }
 
     void flush() throws IOException {

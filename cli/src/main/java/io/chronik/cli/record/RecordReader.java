@@ -82,6 +82,11 @@ final class RecordReader {
         }
     }
 
+    /// The number of the line that [#next] returned last.
+    long lineNumber() {
+        return lineNumber;
+    }
+
     /// The number of the first line so far that is not valid UTF-8, or 0 if there is none. Always 0 for raw input.
     long firstLineOfNoText() {
         return firstLineOfNoText;

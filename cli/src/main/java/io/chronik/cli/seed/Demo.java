@@ -1,6 +1,9 @@
 package io.chronik.cli.seed;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.RegistryClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,11 +14,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -56,6 +61,25 @@ public final class Demo {
         }
     }
 
+    /// Creates the topics that have schemas, unless they exist, and returns their names. This is apart from [#prepare]
+    /// so that a node does not wait for the schema libraries before it is ready. If the cluster has no registry, or
+    /// rejects the schemas, `warnings` gets the reason and the demo goes on without them.
+    public List<String> prepareSchemas(Consumer<String> warnings) {
+        List<String> names = List.of(DemoSchemas.SHIPMENTS, DemoSchemas.STOCK, DemoSchemas.REVIEWS);
+        try (Admin admin = Admin.create(properties);
+                RegistryConnection registry = new RegistryConnection(properties);
+                var producer = new KafkaProducer<>(properties, new StringSerializer(), new ByteArraySerializer())) {
+            if (AdminResults.await(admin.listTopics().names()).containsAll(names)) return names;
+            new DemoSchemas(new RegistryClient(registry::send), shop).generate().forEach((name, records) -> {
+                if (Seed.create(admin, topic(name, 1, Map.of()))) send(producer, records);
+            });
+            return names;
+        } catch (Failure e) {
+            warnings.accept("the demo has no topics with schemas: " + e.getMessage());
+            return List.of();
+        }
+    }
+
     /// Runs until [#stop] is called or the cluster returns an error.
     public void run() {
         try (var producer = producer();
@@ -85,7 +109,7 @@ public final class Demo {
         return new NewTopic(name, Optional.of(partitions), Optional.empty()).configs(configs);
     }
 
-    private static void send(KafkaProducer<String, String> producer, List<ProducerRecord<String, String>> records) {
+    private static <V> void send(KafkaProducer<String, V> producer, List<ProducerRecord<String, V>> records) {
         records.stream().map(producer::send).toList().forEach(AdminResults::await);
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.cli.seed;
 
 import io.chronik.cli.client.ClientCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Option;
         description = {
             "Fill a cluster with demo data.",
             "Creates topics with a shop's orders, keeps producing to them, and runs a consumer group that falls"
-                    + " behind. All names start with demo-."
+                    + " behind. Three more topics show Avro, Protobuf and JSON Schema. All names start with demo-."
         },
         footer = {
             "",
@@ -30,7 +31,8 @@ public final class DemoCommand extends ClientCommand {
     protected int run(Admin admin) {
         Demo demo = new Demo(connection.clientProperties());
         demo.prepare();
-        List<String> topics = List.of(DemoShop.ORDERS, DemoShop.PAYMENTS, DemoShop.CUSTOMERS);
+        List<String> topics = new ArrayList<>(List.of(DemoShop.ORDERS, DemoShop.PAYMENTS, DemoShop.CUSTOMERS));
+        topics.addAll(demo.prepareSchemas(output::warn));
         output.show(
                 Map.of("topics", topics),
                 out -> out.println(

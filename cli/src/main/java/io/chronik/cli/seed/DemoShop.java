@@ -95,7 +95,15 @@ final class DemoShop {
         return record;
     }
 
-    private <T> T any(List<T> choices) {
+    String anyArticle() {
+        return any(ARTICLES).name;
+    }
+
+    String anyCity() {
+        return any(CITIES);
+    }
+
+    <T> T any(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
 }

@@ -6,9 +6,12 @@ import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.admin.JsonObject;
+import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.NewRecord;
+import io.chronik.admin.schema.RecordEncoders;
+import io.chronik.admin.schema.RegistryClient;
 import io.chronik.server.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +38,7 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /// The topics that a node creates at startup if they do not exist, and the initial records of those that it
-/// creates.
+/// creates. Likewise the schemas of subjects that do not exist.
 public final class Seed {
     public static final String VARIABLE = "KAFKA_CREATE_TOPICS";
 
@@ -45,7 +48,8 @@ public final class Seed {
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Map<String, NewTopic> topics = new LinkedHashMap<>();
-    private final Map<String, List<NewRecord>> records = new LinkedHashMap<>();
+    private final Map<String, List<SeedRecord>> records = new LinkedHashMap<>();
+    private final List<SeedSchema> schemas = new ArrayList<>();
 
     private Seed() {}
 
@@ -54,11 +58,11 @@ public final class Seed {
         Seed seed = new Seed();
         String separator = environment.getOrDefault(VARIABLE + "_SEPARATOR", ",");
         for (String each : environment.getOrDefault(VARIABLE, "").split(Pattern.quote(separator), -1)) {
-            if (!each.isBlank()) at(VARIABLE + ": " + each.strip(), () -> seed.add(abbreviated(each.strip())));
+            if (!each.isBlank()) at(VARIABLE + ": " + each.strip(), () -> seed.add(0, abbreviated(each.strip())));
         }
         if (file != null) {
             String text = textOf(file);
-            at(file.toString(), () -> seed.addAll(JsonObject.parseAll(text, MOST_OBJECTS)));
+            at(file.toString(), () -> seed.addAll(JsonObject.parseAll(text, MOST_OBJECTS), file));
         }
         return seed;
     }
@@ -90,15 +94,20 @@ public final class Seed {
         return new JsonObject(fields);
     }
 
-    private void addAll(List<JsonObject> objects) {
+    private void addAll(List<JsonObject> objects, Path file) {
         for (int i = 0; i < objects.size(); i++) {
             JsonObject object = objects.get(i);
-            at("entry " + (i + 1), () -> add(object));
+            int number = i + 1;
+            at("entry " + number, () -> {
+                if (object.has("subject") && !object.has("topic")) schemas.add(SeedSchema.of(object, file));
+                else add(number, object);
+            });
         }
         records.forEach((name, own) -> {
             int needed = 1
                     + own.stream()
-                            .mapToInt(each -> requireNonNullElse(each.partition(), -1))
+                            .mapToInt(
+                                    each -> requireNonNullElse(each.unencoded().partition(), -1))
                             .max()
                             .orElse(-1);
             NewTopic topic = topics.getOrDefault(name, new NewTopic(name, Optional.empty(), Optional.empty()));
@@ -112,11 +121,11 @@ public final class Seed {
         });
     }
 
-    private void add(JsonObject object) {
+    private void add(int entryNumber, JsonObject object) {
         String topic = object.text("topic");
         org.apache.kafka.common.internals.Topic.validate(topic);
         if (object.has("value"))
-            records.computeIfAbsent(topic, _ -> new ArrayList<>()).add(NewRecord.of(object, 0));
+            records.computeIfAbsent(topic, _ -> new ArrayList<>()).add(SeedRecord.of(entryNumber, object));
         else if (TOPIC_FIELDS.containsAll(object.fields().keySet())) topics.put(topic, Topics.described(object));
         else
             throw new Failure("a record needs a value field, and a topic allows only topic, partitions, replicas"
@@ -128,16 +137,34 @@ public final class Seed {
         return topics.values();
     }
 
-    /// Creates and fills the missing topics. `properties` are Kafka client properties.
+    /// Registers the missing subjects, and creates and fills the missing topics.
+    /// `properties` are Kafka client properties.
     public void apply(Map<String, Object> properties) {
-        try (Admin admin = Admin.create(properties)) {
+        try (Admin admin = Admin.create(properties);
+                RegistryConnection registry = new RegistryConnection(properties)) {
+            RegistryClient client = new RegistryClient(registry::send);
+            registerSchemas(client);
+            RecordEncoders encoders = new RecordEncoders(client);
             Set<String> existing = AdminResults.await(admin.listTopics().names());
             for (NewTopic topic : topics.values()) {
                 if (!existing.contains(topic.name()))
                     at("cannot seed topic " + topic.name(), () -> {
-                        if (create(admin, topic)) fill(properties, topic.name());
+                        // Encoding comes first, so that a bad record leaves no empty topic behind.
+                        List<NewRecord> own = records.getOrDefault(topic.name(), List.of()).stream()
+                                .map(record -> record.encode(encoders))
+                                .toList();
+                        if (create(admin, topic)) fill(properties, topic.name(), own);
                     });
             }
+        }
+    }
+
+    private void registerSchemas(RegistryClient client) {
+        if (schemas.isEmpty()) return;
+        Set<String> existing = Set.copyOf(client.subjects(false));
+        for (SeedSchema schema : schemas) {
+            if (!existing.contains(schema.subject()))
+                at("cannot seed subject " + schema.subject(), () -> schema.register(client));
         }
     }
 
@@ -162,9 +189,8 @@ public final class Seed {
     }
 
     /// If the records are rejected, the topic is kept, because clients may already have written to it.
-    private void fill(Map<String, Object> properties, String topic) {
-        List<NewRecord> own = records.get(topic);
-        if (own == null) return;
+    private static void fill(Map<String, Object> properties, String topic, List<NewRecord> own) {
+        if (own.isEmpty()) return;
         try (var producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
             own.stream()
                     .map(each -> producer.send(new ProducerRecord<>(

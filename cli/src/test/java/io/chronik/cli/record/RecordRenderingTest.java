@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class RecordRenderingTest {
     @Test
     void textIsText() {
-        assertThat(RecordJson.line(record("k".getBytes(UTF_8), "grüße".getBytes(UTF_8))))
+        assertThat(RecordJson.line(ShownRecord.plain(record("k".getBytes(UTF_8), "grüße".getBytes(UTF_8)))))
                 .isEqualTo("{\"topic\":\"t\",\"partition\":1,\"offset\":7,\"timestamp\":1000,"
                         + "\"timestampType\":\"CreateTime\",\"key\":\"k\",\"value\":\"grüße\","
                         + "\"headers\":[{\"key\":\"h\",\"value\":\"x\"}],\"leaderEpoch\":3}");
@@ -23,13 +23,13 @@ class RecordRenderingTest {
 
     @Test
     void bytesThatAreNoTextAreBase64AndSaidToBe() {
-        assertThat(RecordJson.line(record(null, new byte[] {(byte) 0xff, 0})))
+        assertThat(RecordJson.line(ShownRecord.plain(record(null, new byte[] {(byte) 0xff, 0}))))
                 .contains("\"key\":null,\"value\":\"/wA=\",\"valueEncoding\":\"base64\"");
     }
 
     @Test
     void valueIsPrintedAsItsBytes() {
-        assertThat(RecordPrinter.VALUE.print(record(null, new byte[] {(byte) 0xff})))
+        assertThat(RecordPrinter.VALUE.print(ShownRecord.plain(record(null, new byte[] {(byte) 0xff}))))
                 .containsExactly(0xff, '\n');
     }
 

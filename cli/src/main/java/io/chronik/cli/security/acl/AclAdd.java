@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  chronik security acl add ann read topic:orders group:billing            a consumer",
             "  chronik security acl add bob write,create topic:orders- -p prefixed     a producer of orders-...",
+            "  chronik security acl add bob read,write subject:orders-value            and its schemas",
             "  chronik security acl add '*' describe cluster                           all users",
             "  chronik security acl add eve all topic:payroll --deny",
             "  chronik security acl add ann read topic:orders --host 10.0.0.0/8        from one network only",
@@ -60,11 +61,12 @@ final class AclAdd extends AdministratorCommand {
 
     @Parameters(
             index = "2..*",
-            arity = "1..*",
+            arity = "0..*",
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
-            description = "The resources: topic:NAME, group:NAME, transactional-id:NAME or cluster. The name '*'"
-                    + " matches all names.")
+            description =
+                    "The resources: topic:NAME, group:NAME, transactional-id:NAME, subject:NAME or cluster. The name '*'"
+                            + " matches all names.")
     private List<AclSyntax.AclResource> targets = List.of();
 
     @Mixin
@@ -98,7 +100,9 @@ final class AclAdd extends AdministratorCommand {
         if (!principal.startsWith(KafkaPrincipal.USER_TYPE + ":"))
             throw new IllegalArgumentException("the only supported principal type is User; use User:" + user);
         List<AclBinding> acls = new ArrayList<>();
-        for (AclSyntax.AclResource target : targets) {
+        List<AclSyntax.AclResource> resources = options.withSubjects(targets);
+        if (resources.isEmpty()) throw new IllegalArgumentException("Missing required parameter: 'RESOURCE'");
+        for (AclSyntax.AclResource target : resources) {
             for (AclOperation operation : operations) {
                 AclSyntax.requireFit(operation, target);
                 for (String host : options.hosts.isEmpty() ? List.of(AclHost.ANY) : options.hosts)
@@ -112,8 +116,7 @@ final class AclAdd extends AdministratorCommand {
     }
 
     private ResourcePattern pattern(AclSyntax.AclResource target) {
-        // The cluster resource has a fixed name, so a prefix makes no sense.
-        PatternType type = target.type() == ResourceType.CLUSTER ? PatternType.LITERAL : options.pattern.kafka;
+        PatternType type = target.patternType(options.pattern.kafka);
         boolean isStarred = target.name().length() > 1 && target.name().endsWith("*");
         if (target.type() == ResourceType.TOPIC && isStarred)
             throw new IllegalArgumentException(

@@ -14,8 +14,11 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `chronik security acl list`.
 @Command(
@@ -38,8 +41,26 @@ final class AclList extends AdministratorCommand {
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
             description = "Only list ACLs that apply to this resource: topic:NAME, group:NAME, transactional-id:NAME"
-                    + " or cluster.")
+                    + ", subject:NAME or cluster.")
     private AclSyntax.@Nullable AclResource target;
+
+    @Option(
+            names = "--subject",
+            paramLabel = "SUBJECT",
+            converter = AclSyntax.SubjectConverter.class,
+            description = "A subject of the schema registry; the same as the resource subject:SUBJECT.")
+    private AclSyntax.@Nullable AclResource subject;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Override
+    protected void checkUsage() {
+        if (subject == null) return;
+        if (target != null) throw new ParameterException(spec.commandLine(), "pass either --resource or --subject");
+        target = subject;
+    }
 
     @Override
     protected int run(Admin admin) {

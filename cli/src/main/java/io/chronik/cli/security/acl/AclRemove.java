@@ -16,7 +16,6 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
-import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,7 +59,7 @@ final class AclRemove extends AdministratorCommand {
             arity = "0..*",
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
-            description = "The resource: topic:NAME, group:NAME, transactional-id:NAME or cluster.")
+            description = "The resource: topic:NAME, group:NAME, transactional-id:NAME, subject:NAME or cluster.")
     private List<AclSyntax.AclResource> targets = List.of();
 
     @Mixin
@@ -84,9 +83,10 @@ final class AclRemove extends AdministratorCommand {
     }
 
     private List<AclBindingFilter> filters() {
-        List<ResourcePatternFilter> patterns = targets.isEmpty()
+        List<AclSyntax.AclResource> resources = options.withSubjects(targets);
+        List<ResourcePatternFilter> patterns = resources.isEmpty()
                 ? List.of(ResourcePatternFilter.ANY)
-                : targets.stream().map(this::pattern).toList();
+                : resources.stream().map(this::pattern).toList();
         List<AclBindingFilter> filters = new ArrayList<>();
         for (ResourcePatternFilter pattern : patterns)
             for (AclOperation operation : operations.isEmpty() ? List.of(AclOperation.ANY) : operations)
@@ -99,7 +99,7 @@ final class AclRemove extends AdministratorCommand {
     }
 
     private ResourcePatternFilter pattern(AclSyntax.AclResource target) {
-        PatternType type = target.type() == ResourceType.CLUSTER ? PatternType.LITERAL : options.pattern.kafka;
+        PatternType type = target.patternType(options.pattern.kafka);
         return new ResourcePatternFilter(target.type(), target.name(), type);
     }
 

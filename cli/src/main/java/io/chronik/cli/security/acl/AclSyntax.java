@@ -1,6 +1,7 @@
 package io.chronik.cli.security.acl;
 
 import io.chronik.admin.DidYouMean;
+import io.chronik.base.SubjectAcls;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.server.api.AuthorizedOperations;
 import java.net.InetAddress;
@@ -8,9 +9,11 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -21,12 +24,44 @@ import picocli.CommandLine.TypeConversionException;
 /// `ALTER_CONFIGS` are the same operation.
 final class AclSyntax {
     static final String OPERATIONS = "read|write|create|delete|alter|describe|all|...";
+    private static final String SUBJECT = "subject";
+    private static final Set<AclOperation> SUBJECT_OPERATIONS = Set.of(
+            AclOperation.READ,
+            AclOperation.WRITE,
+            AclOperation.DELETE,
+            AclOperation.DESCRIBE,
+            AclOperation.DESCRIBE_CONFIGS,
+            AclOperation.ALTER_CONFIGS);
     private static final Pattern TYPED = Pattern.compile("[A-Za-z]+:.+", Pattern.DOTALL);
 
     /// A resource that ACLs apply to. The cluster resource always has the same name.
+    ///
+    /// A subject of the schema registry is a cluster resource with a [prefixed name][SubjectAcls].
     record AclResource(ResourceType type, String name) {
+        /// `*` stands for all subjects.
+        static AclResource ofSubject(String subject) {
+            if (subject.isEmpty()) throw new IllegalArgumentException("the subject is empty; use '*' for all subjects");
+            return new AclResource(ResourceType.CLUSTER, SubjectAcls.resourceName(subject.equals("*") ? "" : subject));
+        }
+
+        boolean isSubject() {
+            return type == ResourceType.CLUSTER && SubjectAcls.subjectOf(name).isPresent();
+        }
+
+        /// The operations that are checked for this resource.
+        Set<AclOperation> operations() {
+            return isSubject() ? SUBJECT_OPERATIONS : AuthorizedOperations.OF.getOrDefault(type, Set.of());
+        }
+
+        /// The cluster has a fixed name, so a prefix makes no sense for it. All subjects are the empty prefix.
+        PatternType patternType(PatternType requested) {
+            if (isSubject()) return name.equals(SubjectAcls.PREFIX) ? PatternType.PREFIXED : requested;
+            return type == ResourceType.CLUSTER ? PatternType.LITERAL : requested;
+        }
+
         @Override
         public String toString() {
+            if (isSubject()) return name;
             return type.name().toLowerCase(Locale.ROOT) + (type == ResourceType.CLUSTER ? "" : ":" + name);
         }
     }
@@ -54,6 +89,7 @@ final class AclSyntax {
         int colon = written.indexOf(':');
         String kind = colon < 0 ? written : written.substring(0, colon);
         String name = colon < 0 ? "" : written.substring(colon + 1);
+        if (plain(kind).equals(SUBJECT)) return AclResource.ofSubject(name);
         ResourceType type = AuthorizedOperations.OF.keySet().stream()
                 .filter(known -> plain(known.name()).equals(plain(kind)))
                 .findFirst()
@@ -62,7 +98,8 @@ final class AclSyntax {
                         + AuthorizedOperations.OF.keySet().stream()
                                 .map(AclSyntax::lower)
                                 .sorted()
-                                .collect(Collectors.joining(", "))));
+                                .collect(Collectors.joining(", "))
+                        + ", " + SUBJECT));
         if (type == ResourceType.CLUSTER) {
             if (!name.isEmpty() && !name.equals(Resource.CLUSTER_NAME))
                 throw new IllegalArgumentException("the cluster resource has no name; use just cluster");
@@ -74,11 +111,11 @@ final class AclSyntax {
 
     /// Rejects an operation that Kafka never checks for this resource type, such as WRITE on a group.
     static void requireFit(AclOperation operation, AclResource target) {
-        var possible = AuthorizedOperations.OF.get(target.type);
-        if (operation == AclOperation.ALL || possible == null || possible.contains(operation)) return;
-        throw new IllegalArgumentException(
-                "the operation " + lower(operation) + " does not apply to a " + lower(target.type) + "; choose one of: "
-                        + possible.stream().map(AclSyntax::lower).sorted().collect(Collectors.joining(", ")) + ", all");
+        Set<AclOperation> possible = target.operations();
+        if (operation == AclOperation.ALL || possible.isEmpty() || possible.contains(operation)) return;
+        throw new IllegalArgumentException("the operation " + lower(operation) + " does not apply to a "
+                + (target.isSubject() ? SUBJECT : lower(target.type)) + "; choose one of: "
+                + possible.stream().map(AclSyntax::lower).sorted().collect(Collectors.joining(", ")) + ", all");
     }
 
     /// The address that a node sees for a client at `written`: an IP address in any notation, or a host name. `*` is a
@@ -126,6 +163,13 @@ final class AclSyntax {
         @Override
         public AclResource convert(String written) {
             return converted(() -> target(written));
+        }
+    }
+
+    static final class SubjectConverter implements ITypeConverter<AclResource> {
+        @Override
+        public AclResource convert(String written) {
+            return converted(() -> AclResource.ofSubject(written));
         }
     }
 

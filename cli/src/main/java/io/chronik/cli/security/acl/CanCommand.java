@@ -1,5 +1,6 @@
 package io.chronik.cli.security.acl;
 
+import io.chronik.admin.security.ListedAcl;
 import io.chronik.cli.client.AdministratorCommand;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.acl.AuthorizationState;
@@ -50,11 +51,18 @@ public final class CanCommand extends AdministratorCommand {
 
     @Parameters(
             index = "2",
+            arity = "0..1",
             paramLabel = "RESOURCE",
             converter = AclSyntax.ResourceConverter.class,
-            description = "The resource: topic:NAME, group:NAME, transactional-id:NAME or cluster.")
-    @SuppressWarnings("NullAway.Init")
-    private AclSyntax.AclResource target;
+            description = "The resource: topic:NAME, group:NAME, transactional-id:NAME, subject:NAME or cluster.")
+    private AclSyntax.@Nullable AclResource resource;
+
+    @Option(
+            names = "--subject",
+            paramLabel = "SUBJECT",
+            converter = AclSyntax.SubjectConverter.class,
+            description = "A subject of the schema registry; the same as the resource subject:SUBJECT.")
+    private AclSyntax.@Nullable AclResource subject;
 
     @Option(
             names = "--host",
@@ -69,15 +77,22 @@ public final class CanCommand extends AdministratorCommand {
     @Override
     protected void checkUsage() {
         try {
-            AclSyntax.requireFit(operation, target);
+            AclSyntax.requireFit(operation, target());
             if (host != null) address = AclSyntax.clientAddress(host);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
     }
 
+    private AclSyntax.AclResource target() {
+        if (resource != null && subject == null) return resource;
+        if (subject != null && resource == null) return subject;
+        throw new IllegalArgumentException("pass either a RESOURCE, such as topic:orders, or --subject");
+    }
+
     @Override
     protected int run(Admin admin) {
+        AclSyntax.AclResource target = target();
         String principal = AclSyntax.principal(user);
         AuthorizationState state = ClusterAuthorization.of(admin);
         AclPolicy.Verdict verdict = ClusterAuthorization.judge(state, principal, address, operation, target);
@@ -87,7 +102,8 @@ public final class CanCommand extends AdministratorCommand {
         Result result = new Result(
                 principal,
                 operation.name(),
-                target.type() + ":" + target.name(),
+                ListedAcl.resourceOf(target.type(), target.name()) + ":"
+                        + ListedAcl.nameOf(target.type(), target.name()),
                 host == null ? LOOPBACK : host,
                 verdict.allowed(),
                 verdict.rule());

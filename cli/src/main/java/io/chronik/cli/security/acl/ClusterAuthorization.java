@@ -6,11 +6,9 @@ import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.security.ListedAcl;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.acl.AuthorizationState;
-import io.chronik.server.api.AuthorizedOperations;
 import io.chronik.server.authorization.Permission;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -42,11 +40,10 @@ public final class ClusterAuthorization {
             AclSyntax.AclResource target) {
         KafkaPrincipal who = SecurityUtils.parseKafkaPrincipal(principal);
         if (operation != AclOperation.ALL) return judge(state, who, host, operation, target);
-        List<AclPolicy.Verdict> verdicts =
-                AuthorizedOperations.OF.getOrDefault(target.type(), Set.of(operation)).stream()
-                        .sorted()
-                        .map(each -> judge(state, who, host, each, target))
-                        .toList();
+        List<AclPolicy.Verdict> verdicts = target.operations().stream()
+                .sorted()
+                .map(each -> judge(state, who, host, each, target))
+                .toList();
         return verdicts.stream()
                 .filter(verdict -> !verdict.allowed())
                 .findFirst()

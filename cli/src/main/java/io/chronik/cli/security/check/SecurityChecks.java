@@ -1,5 +1,6 @@
 package io.chronik.cli.security.check;
 
+import io.chronik.admin.security.ListedAcl;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.security.acl.AclPolicy;
@@ -198,15 +199,13 @@ final class SecurityChecks {
 
     /// The command that removes the ACL, quoted for a shell.
     private static String removal(AclBinding acl) {
-        String kind =
-                acl.pattern().resourceType().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        ListedAcl listed = ListedAcl.of(acl);
+        String kind = listed.resource().toLowerCase(Locale.ROOT).replace('_', '-');
         List<String> words = new ArrayList<>(List.of(
                 "chronik security acl remove",
                 shellQuoted(acl.entry().principal()),
                 acl.entry().operation().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                acl.pattern().resourceType() == ResourceType.CLUSTER
-                        ? kind
-                        : shellQuoted(kind + ":" + acl.pattern().name())));
+                kind.equals("cluster") ? kind : shellQuoted(kind + ":" + listed.name())));
         if (acl.pattern().patternType() == PatternType.PREFIXED) words.add("--pattern prefixed");
         if (acl.entry().permissionType() == AclPermissionType.DENY) words.add("--deny");
         if (!acl.entry().host().equals("*"))

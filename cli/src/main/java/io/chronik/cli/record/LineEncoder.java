@@ -1,0 +1,38 @@
+package io.chronik.cli.record;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.schema.RecordEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Encodes the key and the value of an input line. A part without an encoder, and a tombstone, stay as they are.
+record LineEncoder(@Nullable RecordEncoder keys, @Nullable RecordEncoder values) {
+    /// Returns empty for a blank line between JSON lines.
+    ///
+    /// @throws Failure that names the line and the field
+    Optional<RecordReader.Line> encode(RecordReader.Line line, long lineNumber, boolean linesHaveKeys) {
+        if (keys == null && values == null) return Optional.of(line);
+        byte[] value = line.value();
+        if (values != null && !linesHaveKeys && value != null && new String(value, UTF_8).isBlank())
+            return Optional.empty();
+        return Optional.of(new RecordReader.Line(
+                encode(keys, line.key(), "line " + lineNumber + ": the key "),
+                encode(values, value, "line " + lineNumber + ": the value ")));
+    }
+
+    private static byte @Nullable [] encode(@Nullable RecordEncoder encoder, byte @Nullable [] json, String place) {
+        if (encoder == null || json == null) return json;
+        try {
+            return encoder.encode(
+                    UTF_8.newDecoder().decode(ByteBuffer.wrap(json)).toString());
+        } catch (CharacterCodingException e) {
+            throw new Failure(place + "is not valid UTF-8", e);
+        } catch (Failure e) {
+            throw new Failure(place + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.chronik.cli.schema;
+
+import io.chronik.admin.DidYouMean;
+import io.chronik.admin.Failure;
+import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.RecordPart;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.RegistryError;
+import io.chronik.cli.client.ConnectionOptions;
+import io.chronik.cli.output.HelpOption;
+import io.chronik.cli.output.Output;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// The base class of commands that use the cluster's schema registry. `run` returns the exit code.
+abstract class RegistryCommand implements Callable<Integer> {
+    private static final int SUBJECT_NOT_FOUND = 40401;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    @Mixin
+    final ConnectionOptions connection = new ConnectionOptions();
+
+    @Mixin
+    final Output output = new Output();
+
+    @Mixin
+    @SuppressWarnings("unused") // read by picocli
+    private final HelpOption help = new HelpOption();
+
+    @Override
+    public final Integer call() {
+        checkUsage();
+        try (RegistryConnection registry = new RegistryConnection(connection.clientProperties())) {
+            RegistryClient client = new RegistryClient(registry::send);
+            try {
+                return run(client);
+            } catch (Failure e) {
+                throw withSuggestion(e, client);
+            }
+        }
+    }
+
+    /// Validates the options before connecting.
+    void checkUsage() {}
+
+    abstract int run(RegistryClient client);
+
+    /// The subject that must exist, if the command has one.
+    Optional<String> requiredSubject() {
+        return Optional.empty();
+    }
+
+    final ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    private Failure withSuggestion(Failure failure, RegistryClient client) {
+        boolean isUnknown = RegistryError.of(failure)
+                .filter(error -> error.code() == SUBJECT_NOT_FOUND)
+                .isPresent();
+        if (!isUnknown || requiredSubject().isEmpty()) return failure;
+        String subject = requiredSubject().get();
+        if (client.subjects(true).contains(subject))
+            return new Failure("subject " + subject + " is soft-deleted; see `chronik schema list --deleted`", failure);
+        List<String> subjects = client.subjects(false);
+        String ofTopic = RecordPart.VALUE.subjectOf(subject);
+        String suggestion =
+                subjects.contains(ofTopic) ? "; did you mean " + ofTopic + "?" : DidYouMean.among(subjects, subject);
+        return new Failure("subject " + subject + " does not exist" + suggestion, failure);
+    }
+}
