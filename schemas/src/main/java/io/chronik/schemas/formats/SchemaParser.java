@@ -7,6 +7,7 @@ import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaSource.Dependency;
 import io.chronik.schemas.Strictness;
 import io.chronik.schemas.avro.AvroSchemas;
+import io.chronik.schemas.protobuf.ProtobufSchemas;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class SchemaParser {
         return switch (checked.type()) {
             case AVRO -> AvroSchemas.parse(checked, strictness);
 
-            case PROTOBUF -> unsupported(checked);
+            case PROTOBUF -> ProtobufSchemas.parse(checked, strictness);
 
             case JSON -> unsupported(checked);
         };

@@ -1,0 +1,66 @@
+package io.chronik.schemas.protobuf;
+
+import io.chronik.base.Lazy;
+import io.chronik.schemas.CompatibilityCheck;
+import io.chronik.schemas.CompatibilityReport;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.ParsedSchema;
+import io.chronik.schemas.PayloadCodec;
+import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.protobuf.descriptor.ProtoFile;
+import io.chronik.schemas.protobuf.payload.ProtobufCodecs;
+import java.util.List;
+import java.util.Optional;
+
+final class ProtobufSchema implements ParsedSchema {
+    private final ProtoFile file;
+    private final Lazy<String> canonicalText;
+    private final ProtobufCodecs codecs;
+
+    ProtobufSchema(ProtoFile file) {
+        this.file = file;
+        this.canonicalText = new Lazy<>(file::canonicalText);
+        this.codecs = new ProtobufCodecs(file.descriptor());
+    }
+
+    @Override
+    public SchemaType type() {
+        return SchemaType.PROTOBUF;
+    }
+
+    @Override
+    public String canonicalText() {
+        return canonicalText.get();
+    }
+
+    @Override
+    public String normalizedText() {
+        return file.normalizedText();
+    }
+
+    @Override
+    public String prettyText() {
+        return canonicalText();
+    }
+
+    @Override
+    public Optional<String> formatted(String format) {
+        return format.equalsIgnoreCase("serialized") ? Optional.of(file.serialized()) : Optional.empty();
+    }
+
+    @Override
+    public CompatibilityReport checkCompatibility(ParsedSchema old, CompatibilityCheck check) {
+        return ProtobufCompatibility.check(
+                file.descriptor(), ((ProtobufSchema) old).file.descriptor(), check.direction());
+    }
+
+    @Override
+    public PayloadCodec codec(List<Integer> messagePath) throws InvalidPayloadException {
+        return codecs.forCandidates(MessagePaths.candidates(file.descriptor(), messagePath));
+    }
+
+    @Override
+    public Optional<List<Integer>> messagePath(String messageName) {
+        return MessagePaths.pathOf(file.descriptor(), messageName);
+    }
+}
