@@ -9,6 +9,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.Partition;
+import io.chronik.server.config.NodeSettings;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.InternalTopicCreator;
 import io.chronik.server.partitions.PartitionRegistry;
@@ -23,6 +24,10 @@ import org.apache.kafka.common.config.TopicConfig;
 
 /// The internal topic that holds the registry's state in its only partition. Thread-safe.
 public final class RegistryTopic {
+    private static final String REPLICATION_FACTOR = "offsets.topic.replication.factor";
+    /// A smaller cluster gets fewer replicas, and the controller adds more as nodes join.
+    private static final short DEFAULT_REPLICATION_FACTOR = 3;
+
     private static final int MIB = 1 << 20;
     /// The topic's own configs, so that no default of the cluster can delete, delay or reject a schema.
     private static final Map<String, String> CONFIGS = Map.of(
@@ -45,7 +50,10 @@ public final class RegistryTopic {
     /// The current or latest creation, which concurrent first writes share. Guarded by this.
     private CompletableFuture<Void> creation = CompletableFuture.completedFuture(null);
 
-    public RegistryTopic(MetadataService metadata, PartitionRegistry replicas, short replicationFactor) {
+    public RegistryTopic(MetadataService metadata, PartitionRegistry replicas, NodeSettings settings) {
+        short replicationFactor = settings.isSet(REPLICATION_FACTOR)
+                ? (short) settings.number(REPLICATION_FACTOR)
+                : DEFAULT_REPLICATION_FACTOR;
         this.metadata = metadata;
         this.replicas = replicas;
         this.creator = new InternalTopicCreator(

@@ -1,6 +1,7 @@
 package io.chronik.registry.service;
 
 import io.chronik.admin.carrier.RegistryCodec;
+import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.server.authorization.Caller;
 import io.chronik.server.net.ClientRequest;
@@ -13,8 +14,10 @@ import org.apache.kafka.common.requests.DescribeClusterResponse;
 /// Serves the registry requests that the CLI and the console send over the Kafka protocol, as the principal of
 /// their connection. Thread-safe.
 public final class CarrierHandler {
-    /// The limit of an HTTP request's body.
+    // The limits of HTTP.
     private static final int MAX_BODY_BYTES = 4 << 20;
+    private static final int MAX_PATH_CHARS = 8 << 10;
+
     private static final int MAX_CONCURRENT = 1_000;
 
     private final RegistryService service;
@@ -45,7 +48,12 @@ public final class CarrierHandler {
                             + " registry requests at a time; try again");
         }
         try {
-            return service.handle(RegistryCodec.readRequest(field), Caller.of(request));
+            RegistryRequest decoded = RegistryCodec.readRequest(field);
+            if (decoded.path().stream().mapToInt(String::length).sum() > MAX_PATH_CHARS) {
+                return RegistryResponse.error(
+                        414, "The request's path is too long: the limit is " + MAX_PATH_CHARS + " characters");
+            }
+            return service.handle(decoded, Caller.of(request));
         } catch (BufferUnderflowException malformed) {
             return RegistryResponse.error(400, "The request is malformed, or has too many parameters");
         } finally {

@@ -41,8 +41,7 @@ public final class NodeRegistry implements AutoCloseable {
                 settings.text("chronik.registry.compatibility").orElseThrow());
         AuthorizedApi api =
                 new AuthorizedApi(new RegistryApi(schemas, identity, defaultLevel), cluster.security(), memory);
-        RegistryTopic topic = new RegistryTopic(
-                cluster.metadata(), cluster.replicas(), (short) settings.number("offsets.topic.replication.factor"));
+        RegistryTopic topic = new RegistryTopic(cluster.metadata(), cluster.replicas(), settings);
         Peers peers = new Peers(cluster.nodeId(), cluster.peers());
         LocalCopy copy = new LocalCopy(memory);
         writer = new RegistryWriter(

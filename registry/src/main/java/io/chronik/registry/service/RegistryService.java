@@ -40,6 +40,8 @@ public final class RegistryService {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryService.class);
     /// Longer than the deadline of a catch-up, whose own failure tells the cause.
     private static final long CATCH_UP_MS = 20_000;
+    /// How long the read of a known id may wait for a leader that it can do without.
+    private static final long BRIEF_CATCH_UP_MS = 1_000;
 
     private final AuthorizedApi api;
     private final RegistryView view;
@@ -98,14 +100,17 @@ public final class RegistryService {
     }
 
     private Decided read(RegistryCall call, RegistryRequest request, Caller caller) {
-        RegistryState known = view.state();
-        if (CachedReads.canServe(call, request, known)) {
-            Decided local = evaluate(request, caller, known);
+        Freshness needed = Freshness.neededBy(call, request, view.state());
+        if (needed == Freshness.CURRENT_IF_POSSIBLE) {
+            tryToCatchUp(BRIEF_CATCH_UP_MS);
+        }
+        if (needed != Freshness.CURRENT) {
+            Decided local = evaluate(request, caller, view.state());
             if (local.response().isOk()) {
                 return local;
             }
         }
-        return evaluate(request, caller, catchUp());
+        return evaluate(request, caller, catchUp(CATCH_UP_MS));
     }
 
     private Decided write(RegistryRequest request, Caller caller) {
@@ -113,20 +118,20 @@ public final class RegistryService {
         boolean isDeletion = request.method().equals("DELETE");
         if (!leader.topic().isReady()) {
             // Only a request that is valid and authorized creates the topic.
-            Decided trial = evaluate(request, caller, catchUp());
+            Decided trial = evaluate(request, caller, catchUp(CATCH_UP_MS));
             if (!trial.isChange()) {
                 return trial;
             }
             leader.topic().create(deadline);
         } else if (isDeletion) {
-            catchUp(); // A deletion is sent only once, so it waits for a leader that responds.
+            catchUp(CATCH_UP_MS); // A deletion is sent only once, so it waits for a leader that responds.
         }
         WriteResult result = leader.write(caller, request, deadline);
         if (result instanceof Decided decided) {
             if (decided.isChange()) {
                 audit(request, caller, Errors.NONE);
                 if (isDeletion) {
-                    awaitOwnDeletion();
+                    tryToCatchUp(CATCH_UP_MS); // A read by id on this node must not find what was deleted.
                 }
             }
             return decided;
@@ -137,24 +142,28 @@ public final class RegistryService {
                 ((Unknown) result).reason() + ". The change may or may not have taken effect.");
     }
 
-    /// A read by id on this node must not find what its caller has just deleted.
-    private void awaitOwnDeletion() {
+    private void tryToCatchUp(long timeoutMs) {
         try {
-            catchUp();
+            catchUp(timeoutMs);
         } catch (RegistryUnavailableException unavailable) {
-            LOG.atDebug().setCause(unavailable).log("a committed deletion has not reached this node yet");
+            LOG.atDebug().setCause(unavailable).log("this node's copy of the schema registry may lag");
         }
     }
 
     private void audit(RegistryRequest request, Caller caller, Errors outcome) {
         AdminChange change = AdminChange.of("schema registry changed", outcome.code())
-                .with("path", "/" + String.join("/", request.path()))
-                .with("permanent", request.parameter("permanent").orElse("false"));
-        api.security().audit(caller, change).join();
+                .with("path", "/" + String.join("/", request.path()));
+        api.security()
+                .audit(
+                        caller,
+                        request.parameter("permanent")
+                                .map(value -> change.with("permanent", value))
+                                .orElse(change))
+                .join();
     }
 
-    private RegistryState catchUp() {
-        return Deadline.in(CATCH_UP_MS).await(view.catchUp(), "catching up with its leader");
+    private RegistryState catchUp(long timeoutMs) {
+        return Deadline.in(timeoutMs).await(view.catchUp(), "catching up with its leader");
     }
 
     private Decided evaluate(RegistryRequest request, Caller caller, RegistryState state) {

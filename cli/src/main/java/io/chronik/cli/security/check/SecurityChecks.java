@@ -82,10 +82,17 @@ final class SecurityChecks {
                             : SecurityFinding.open(what, fix));
         }
         String http = node.settings().getOrDefault("chronik.http.listener", "off");
-        boolean isOpen =
-                !http.equals("off") && !http.startsWith("https://") && !isLoopback(http.replaceFirst(":[0-9]+$", ""));
-        if (isOpen)
+        if (isOpenWithoutTls(http))
             findings.add(SecurityFinding.open("node " + node.id() + " serves metrics without TLS at " + http, fix));
+        String registry = node.settings().getOrDefault("chronik.registry.listener", "off");
+        if (isOpenWithoutTls(registry) && !http.startsWith("https://"))
+            findings.add(SecurityFinding.open("node " + node.id() + " serves schemas without TLS at " + registry, fix));
+    }
+
+    private static boolean isOpenWithoutTls(String httpListener) {
+        return !httpListener.equals("off")
+                && !httpListener.startsWith("https://")
+                && !isLoopback(httpListener.replaceFirst(":[0-9]+$", ""));
     }
 
     /// A listener's protocol comes from `listener.security.protocol.map`, or else from its name.
