@@ -18,6 +18,7 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
 import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.jspecify.annotations.Nullable;
 
 /// Sends ListOffsets, Fetch and Produce requests to one node, for partitions that it leads.
 public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isolation) {
@@ -115,7 +117,15 @@ public record LeaderClient(NodeClient nodeClient, Node node, IsolationLevel isol
                 .data()
                 .responses();
         var response = topics.iterator().next().partitionResponses().getFirst();
-        NodeClient.check(response.errorCode(), response.errorMessage(), partition.topicPartition());
+        NodeClient.check(response.errorCode(), reasonOf(response), partition.topicPartition());
         return response.baseOffset();
+    }
+
+    /// The record's own error, if it has one, says more than that of its batch.
+    private static @Nullable String reasonOf(ProduceResponseData.PartitionProduceResponse response) {
+        String ofRecord = response.recordErrors().isEmpty()
+                ? null
+                : response.recordErrors().getFirst().batchIndexErrorMessage();
+        return ofRecord == null ? response.errorMessage() : ofRecord;
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.server.http;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.schema.RegistryError;
 import io.chronik.server.http.protocol.HttpError;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -11,15 +12,18 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/// Chooses the HTTP status of a failed operation by the Kafka error that caused it.
+/// Chooses the HTTP status of a failed operation by the Kafka error, or the error of the schema registry,
+/// that caused it.
 final class KafkaErrorStatus {
     private KafkaErrorStatus() {}
 
     /// A failure without a Kafka error is the client's mistake.
     static HttpError of(Failure failure) {
         Throwable cause = failure;
-        while (cause != null && !(cause instanceof ApiException)) cause = cause.getCause();
+        while (cause != null && !(cause instanceof ApiException || cause instanceof RegistryError))
+            cause = cause.getCause();
         int status = switch (cause) {
+            case RegistryError error -> error.status() >= 500 ? 503 : error.status();
             case AuthorizationException _ -> 403;
             case UnknownTopicOrPartitionException _, GroupIdNotFoundException _, TransactionalIdNotFoundException _ ->
                 404;

@@ -39,6 +39,11 @@ public record Parameter(
         return of(name, Type.INTEGER, description);
     }
 
+    /// A boolean that is false by default.
+    public static Parameter flag(String name, String description) {
+        return of(name, Type.BOOLEAN, description);
+    }
+
     public static Parameter choice(String name, String description, String... choices) {
         return new Parameter(name, Type.TEXT, description, false, List.of(choices), List.of());
     }
@@ -54,6 +59,11 @@ public record Parameter(
     /// The value of a choice, or its default.
     public String chosen(Call call) {
         return call.parameters().oneOf(name, choices.toArray(String[]::new));
+    }
+
+    /// The value of a flag.
+    public boolean isSet(Call call) {
+        return call.parameters().oneOf(name, "false", "true").equals("true");
     }
 
     /// A string that Kafka's protocol cannot carry would end the thread of an admin client, which requests share.

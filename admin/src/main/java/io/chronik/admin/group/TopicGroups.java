@@ -1,0 +1,66 @@
+package io.chronik.admin.group;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.NotFound;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+
+/// Finds consumer groups. Kafka's protocol has no lookup by topic, so that means examining every group.
+public final class TopicGroups {
+    /// Bounds the descriptions and offsets that are in memory at once.
+    private static final int GROUPS_PER_REQUEST = 200;
+
+    private TopicGroups() {}
+
+    public static Stream<String> allNames(Admin admin) {
+        return AdminResults.await(
+                        admin.listGroups(ListGroupsOptions.forConsumerGroups()).all())
+                .stream()
+                .map(GroupListing::groupId);
+    }
+
+    /// Omits a group that was just deleted, or that the user may list but not describe.
+    public static List<ConsumerGroupDescription> describe(Admin admin, Collection<String> names) {
+        var results = admin.describeConsumerGroups(names).describedGroups();
+        List<ConsumerGroupDescription> groups = new ArrayList<>();
+        for (String name : names) {
+            try {
+                groups.add(AdminResults.await(AdminResults.resultFor(name, results)));
+            } catch (Failure e) {
+                if (!NotFound.isErrorResponse(e.getCause())) throw e;
+            }
+        }
+        return groups;
+    }
+
+    /// The groups that have a committed offset or an assigned partition in the topic.
+    public static Stream<String> namesOf(Admin admin, String topic) {
+        return allNames(admin)
+                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST))
+                .flatMap(names -> consuming(admin, describe(admin, names), topic));
+    }
+
+    private static Stream<String> consuming(Admin admin, List<ConsumerGroupDescription> groups, String topic) {
+        Map<String, ListConsumerGroupOffsetsSpec> all = new HashMap<>();
+        groups.forEach(group -> all.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
+        var commits = AdminResults.await(admin.listConsumerGroupOffsets(all).all());
+        return groups.stream()
+                .filter(group -> Stream.concat(
+                                GroupReader.present(AdminResults.resultFor(group.groupId(), commits)).keySet().stream(),
+                                group.members().stream()
+                                        .flatMap(member -> member.assignment().topicPartitions().stream()))
+                        .anyMatch(partition -> partition.topic().equals(topic)))
+                .map(ConsumerGroupDescription::groupId);
+    }
+}
