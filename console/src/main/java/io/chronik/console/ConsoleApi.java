@@ -8,6 +8,10 @@ import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.api.TransactionRoutes;
 import io.chronik.console.client.ClientPool;
 import io.chronik.console.records.RecordRoutes;
+import io.chronik.console.schemas.RegistryConfigRoutes;
+import io.chronik.console.schemas.SchemaUsageRoutes;
+import io.chronik.console.schemas.SubjectRoutes;
+import io.chronik.console.schemas.VersionRoutes;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.http.Route;
 import io.chronik.server.http.Router;
@@ -33,6 +37,10 @@ final class ConsoleApi {
                                         () -> node.get().node().metrics().producedBytes())
                                 .routes(),
                         new GroupRoutes(clients).routes(),
+                        new SubjectRoutes(clients).routes(),
+                        new VersionRoutes(clients).routes(),
+                        new SchemaUsageRoutes(clients).routes(),
+                        new RegistryConfigRoutes(clients).routes(),
                         new TransactionRoutes(clients).routes(),
                         new SecurityRoutes(clients).routes())
                 .flatMap(List::stream)

@@ -18,7 +18,16 @@ import org.jspecify.annotations.Nullable;
 public final class ConsoleFeature implements Feature {
     private static final String SETTING = "chronik.console";
     private static final List<String> API_PATHS = List.of(
-            "/v1/session", "/v1/overview", "/v1/nodes", "/v1/topics", "/v1/groups", "/v1/transactions", "/v1/security");
+            "/v1/session",
+            "/v1/overview",
+            "/v1/nodes",
+            "/v1/topics",
+            "/v1/groups",
+            "/v1/transactions",
+            "/v1/security",
+            "/v1/subjects",
+            "/v1/schemas",
+            "/v1/registry");
 
     private volatile @Nullable ServingContext node;
 

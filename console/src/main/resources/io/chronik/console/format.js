@@ -7,6 +7,7 @@ export const roughly = (value) => short.format(value);
 export const some = (value, noun) => `${count(value)} ${noun}${value === 1 ? "" : "s"}`;
 
 export function bytes(value) {
+  if (value == null) return "–";
   const power = Math.max(0, Math.min(4, Math.floor(Math.log10(value * 1.001) / 3)));
   return `${roughly(value / 1000 ** power)} ${["B", "kB", "MB", "GB", "TB"][power]}`;
 }
@@ -17,6 +18,35 @@ export function span(seconds) {
   if (seconds < 60) return `${of(1)} s`;
   if (seconds < 3600) return `${of(60)} min ${of(1, 60)} s`;
   return seconds < 86400 ? `${of(3600)} h ${of(60, 3600)} min` : `${of(86400)} d ${of(3600, 86400)} h`;
+}
+
+const DURATIONS = [
+  [86400000, "day"],
+  [3600000, "hour"],
+  [60000, "minute"],
+  [1000, "second"],
+  [1, "millisecond"],
+];
+const SIZES = [
+  [2 ** 40, "TiB"],
+  [2 ** 30, "GiB"],
+  [2 ** 20, "MiB"],
+  [2 ** 10, "KiB"],
+  [1, "byte"],
+];
+const MAX_LONG = "9223372036854775807";
+const tenths = new Intl.NumberFormat("en", { maximumFractionDigits: 1 });
+
+/** A setting's duration or size in a unit that people use, such as "7 days". Undefined for other settings. */
+export function withUnit(key, text) {
+  const units = key.endsWith(".ms") ? DURATIONS : key.endsWith(".bytes") && SIZES;
+  if (!units) return undefined;
+  if (text === MAX_LONG || (text === "-1" && key.startsWith("retention."))) return "no limit";
+  if (!/^[1-9]\d{0,18}$/.test(text)) return undefined;
+  const [size, unit] = units.find(([each]) => Number(text) >= each);
+  const amount = tenths.format(text / size);
+  const plural = amount === "1" || unit.endsWith("iB") ? "" : "s";
+  return `${(10 * text) % size === 0 ? "" : "about "}${amount} ${unit}${plural}`;
 }
 
 /** In UTC, like the command line and the logs. */

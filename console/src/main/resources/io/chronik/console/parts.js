@@ -48,7 +48,7 @@ export function Table(label, rows, columns, { empty = "None.", onRow } = {}) {
       tbody(
         rows.map((row) =>
           tr(
-            { onClick: onRow && (() => onRow(row)) },
+            { onClick: onRow && ((event) => onRow(row, event)) },
             shown.map(([title, cell, kind]) => td({ class: kind, "data-title": title }, safe(cell(row)))),
           ),
         ),

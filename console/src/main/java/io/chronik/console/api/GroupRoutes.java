@@ -4,27 +4,23 @@ import static io.chronik.server.http.AccessLevel.READ;
 import static io.chronik.server.http.AccessLevel.WRITE;
 
 import io.chronik.admin.AdminResults;
-import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
-import io.chronik.admin.NotFound;
 import io.chronik.admin.group.GroupDetails;
 import io.chronik.admin.group.GroupHistory;
 import io.chronik.admin.group.GroupReader;
 import io.chronik.admin.group.OffsetReset;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
+import io.chronik.admin.group.TopicGroups;
 import io.chronik.console.client.ClientPool;
 import io.chronik.server.http.Call;
 import io.chronik.server.http.Parameter;
 import io.chronik.server.http.Route;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.common.acl.AclOperation;
 
 /// Consumer groups: their lag, their timeline, and offset resets.
@@ -48,6 +44,8 @@ public record GroupRoutes(ClientPool clients) {
             List<GroupHistory.Lag> lags,
             Set<AclOperation> may) {}
 
+    private record TopicGroupList(int total, List<TopicGroup> groups) {}
+
     private record ResetPlan(List<OffsetReset.Move> moves) {}
 
     public List<Route> routes() {
@@ -55,6 +53,10 @@ public record GroupRoutes(ClientPool clients) {
                 Route.get("/v1/groups", READ, "Lists consumer groups with their lag.")
                         .with(NamePage.PARAMETERS)
                         .json(GroupList.class, this::list),
+                Route.get("/v1/topics/{topic}/groups", READ, "Lists the consumer groups of a topic with their lag.")
+                        .with(TopicRoutes.TOPIC)
+                        .with(NamePage.PARAMETERS)
+                        .json(TopicGroupList.class, this::ofTopic),
                 Route.get("/v1/groups/{group}", READ, "Describes a group, with its timeline and lag history.")
                         .with(GROUP)
                         .json(GroupView.class, this::describe),
@@ -71,20 +73,18 @@ public record GroupRoutes(ClientPool clients) {
 
     private GroupList list(Call call) {
         Admin admin = clients.admin(call);
-        var listed = admin.listGroups(ListGroupsOptions.forConsumerGroups());
-        NamePage page =
-                NamePage.of(AdminResults.await(listed.all()).stream().map(GroupListing::groupId), call.parameters());
-        var results = admin.describeConsumerGroups(page.names()).describedGroups();
-        List<ConsumerGroupDescription> groups = new ArrayList<>();
-        for (String name : page.names()) {
-            try {
-                groups.add(AdminResults.await(AdminResults.resultFor(name, results)));
-            } catch (Failure e) {
-                // Omit a group that was just deleted, or that the user may list but not describe.
-                if (!NotFound.isErrorResponse(e.getCause())) throw e;
-            }
-        }
-        return new GroupList(page.total(), details(call, groups));
+        NamePage page = NamePage.of(TopicGroups.allNames(admin), call.parameters());
+        return new GroupList(page.total(), details(call, TopicGroups.describe(admin, page.names())));
+    }
+
+    private TopicGroupList ofTopic(Call call) {
+        Admin admin = clients.admin(call);
+        String topic = TopicRoutes.named(admin, call).name();
+        NamePage page = NamePage.of(TopicGroups.namesOf(admin, topic), call.parameters());
+        List<TopicGroup> groups = details(call, TopicGroups.describe(admin, page.names())).stream()
+                .map(group -> TopicGroup.of(group, topic))
+                .toList();
+        return new TopicGroupList(page.total(), groups);
     }
 
     private GroupView describe(Call call) {

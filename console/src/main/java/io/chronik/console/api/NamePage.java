@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// One page of a filtered, sorted list of names. `total` counts all names that pass the filter.
-record NamePage(int total, List<String> names) {
-    static final List<Parameter> PARAMETERS = List.of(
+public record NamePage(int total, List<String> names) {
+    public static final List<Parameter> PARAMETERS = List.of(
             Parameter.text("filter", "Lists only names that contain this text, ignoring case."),
             Parameter.integer("skip", "The number of entries to skip. Default: 0."),
             Parameter.integer("limit", "The maximum number of entries, from 1 to 500. Default: 50."));
 
-    static NamePage of(Stream<String> all, JsonObject parameters) {
+    public static NamePage of(Stream<String> all, JsonObject parameters) {
         String filter = parameters.find("filter").orElse("").toLowerCase(Locale.ROOT);
         List<String> found = all.filter(name -> name.toLowerCase(Locale.ROOT).contains(filter))
                 .sorted()

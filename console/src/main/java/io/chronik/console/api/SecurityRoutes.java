@@ -8,6 +8,7 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
 import io.chronik.admin.security.ListedAcl;
 import io.chronik.admin.security.UserAdmin;
+import io.chronik.base.SubjectAcls;
 import io.chronik.console.client.ClientPool;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.server.http.Call;
@@ -42,7 +43,8 @@ public record SecurityRoutes(ClientPool clients) {
             Parameter.text("principal", "The principal, such as `User:ann`.").required(),
             PERMISSION,
             Parameter.text("operation", "The operation, such as `READ`.").required(),
-            Parameter.text("resource", "The resource type, such as `TOPIC`.").required(),
+            Parameter.text("resource", "The resource type, such as `TOPIC` or `SUBJECT`.")
+                    .required(),
             Parameter.text("name", "The resource name.").required(),
             PATTERN,
             Parameter.text("host", "The client's IP address or CIDR range. Default: `*`."));
@@ -138,18 +140,31 @@ public record SecurityRoutes(ClientPool clients) {
 
     private static AclBinding acl(Call call, String host) {
         JsonObject parameters = call.parameters();
-        ResourceType resource = ResourceType.fromString(parameters.text("resource"));
+        ResourcePattern resource = resource(call);
         AclOperation operation = AclOperation.fromString(parameters.text("operation"));
-        if (resource.isUnknown() || resource == ResourceType.ANY)
-            throw new Failure("unknown resource type " + parameters.text("resource"));
         if (operation.isUnknown() || operation == AclOperation.ANY)
             throw new Failure("unknown operation " + parameters.text("operation"));
         return new AclBinding(
-                new ResourcePattern(resource, parameters.text("name"), PatternType.valueOf(PATTERN.chosen(call))),
+                resource,
                 new AccessControlEntry(
                         parameters.text("principal"),
                         host,
                         operation,
                         AclPermissionType.valueOf(PERMISSION.chosen(call))));
+    }
+
+    private static ResourcePattern resource(Call call) {
+        String type = call.parameters().text("resource");
+        String name = call.parameters().text("name");
+        PatternType pattern = PatternType.valueOf(PATTERN.chosen(call));
+        if (type.equalsIgnoreCase("SUBJECT")) {
+            if (name.isEmpty()) throw new Failure("the name of the subject is empty; * stands for all subjects");
+            return name.equals(ResourcePattern.WILDCARD_RESOURCE)
+                    ? new ResourcePattern(ResourceType.CLUSTER, SubjectAcls.PREFIX, PatternType.PREFIXED)
+                    : new ResourcePattern(ResourceType.CLUSTER, SubjectAcls.resourceName(name), pattern);
+        }
+        ResourceType resource = ResourceType.fromString(type);
+        if (resource.isUnknown() || resource == ResourceType.ANY) throw new Failure("unknown resource type " + type);
+        return new ResourcePattern(resource, name, pattern);
     }
 }

@@ -2,12 +2,14 @@ package io.chronik.console.api;
 
 import static io.chronik.server.http.AccessLevel.READ;
 import static io.chronik.server.http.AccessLevel.WRITE;
+import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
 import io.chronik.admin.Offsets;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.TopicDetails;
+import io.chronik.admin.cluster.TopicSize;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.console.client.ClientPool;
 import io.chronik.server.http.Call;
@@ -23,6 +25,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -30,6 +33,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 
 /// Listing, describing, creating, changing and deleting topics. The `records` package has the routes for their
 /// records.
@@ -52,6 +56,9 @@ public record TopicRoutes(ClientPool clients) {
     private record TopicView(
             TopicDetails.Summary summary, List<TopicDetails.Partition> partitions, Set<AclOperation> may) {}
 
+    /// `source` is where the value comes from, such as `DEFAULT_CONFIG`.
+    private record TopicSetting(String key, @Nullable String value, String source, String documentation) {}
+
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/topics", READ, "Lists topics.")
@@ -71,7 +78,10 @@ public record TopicRoutes(ClientPool clients) {
                         .json(TopicView.class, this::describe),
                 Route.get("/v1/topics/{topic}/configs", READ, "Lists the settings of a topic.")
                         .with(TOPIC)
-                        .jsonArray(TopicDetails.Setting.class, this::settings),
+                        .jsonArray(TopicSetting.class, this::settings),
+                Route.get("/v1/topics/{topic}/size", READ, "Returns the size of a topic on disk.")
+                        .with(TOPIC)
+                        .json(TopicSize.class, this::size),
                 Route.patch("/v1/topics/{topic}", WRITE, "Changes the settings of a topic, or adds partitions.")
                         .with(
                                 TOPIC,
@@ -138,9 +148,24 @@ public record TopicRoutes(ClientPool clients) {
                 TopicDetails.summary(topic), TopicDetails.partitions(admin, topic), topic.authorizedOperations());
     }
 
-    private List<TopicDetails.Setting> settings(Call call) {
+    private List<TopicSetting> settings(Call call) {
         Admin admin = clients.admin(call);
-        return TopicDetails.settings(admin, named(admin, call).name());
+        ConfigResource topic =
+                new ConfigResource(ConfigResource.Type.TOPIC, named(admin, call).name());
+        var described = admin.describeConfigs(List.of(topic), new DescribeConfigsOptions().includeDocumentation(true));
+        return AdminResults.await(AdminResults.resultFor(topic, described.values())).entries().stream()
+                .sorted(Comparator.comparing(ConfigEntry::name))
+                .map(entry -> new TopicSetting(
+                        entry.name(),
+                        entry.value(),
+                        entry.source().name(),
+                        requireNonNullElse(entry.documentation(), "")))
+                .toList();
+    }
+
+    private TopicSize size(Call call) {
+        TopicDescription topic = named(clients.admin(call), call);
+        return clients.withNodeClient(call, client -> TopicSize.of(client, topic));
     }
 
     private void alter(Call call) {

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.NodeClient;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RegistryTransport;
 import io.chronik.server.http.Call;
 import io.chronik.server.impersonation.Impersonation;
 import java.time.Duration;
@@ -46,6 +48,15 @@ public final class ClientPool {
     /// Runs `work` with a connection for requests that Kafka's admin client cannot send.
     public <T> T withNodeClient(Call call, Function<NodeClient, T> work) {
         return clientsOf(call).withNodeClient(work);
+    }
+
+    public RegistryTransport registry(Call call) {
+        return clientsOf(call)::sendToRegistry;
+    }
+
+    /// Decodes records with the schemas that the user may read.
+    public RecordDecoder decoder(Call call) {
+        return clientsOf(call).decoder();
     }
 
     /// The operations that the user is authorized to perform on the cluster resource.

@@ -1,25 +1,31 @@
 package io.chronik.console.client;
 
+import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
+import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.SchemaCache;
+import io.chronik.schemas.protocol.RegistryRequest;
+import io.chronik.schemas.protocol.RegistryResponse;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 
-/// The connections of one user to the cluster. Thread-safe.
+/// The connections of one user to the cluster, and the schemas that this user has read. Thread-safe.
 final class UserClients implements AutoCloseable {
-    private static final int MAX_IDLE_NODE_CLIENTS = 2;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Map<String, Object> properties;
     private final Admin admin;
-    private final ArrayDeque<NodeClient> idle = new ArrayDeque<>();
-    private boolean isClosed;
+    private final IdleConnections<NodeClient> nodeClients;
+    private final IdleConnections<RegistryConnection> registries;
+    private final SchemaCache schemas = new SchemaCache();
 
     UserClients(Map<String, Object> properties) {
-        this.properties = properties;
         this.admin = Admin.create(properties);
+        this.nodeClients = new IdleConnections<>(() -> new NodeClient(properties), NodeClient::close);
+        this.registries = new IdleConnections<>(() -> new RegistryConnection(properties), RegistryConnection::close);
     }
 
     Admin admin() {
@@ -27,29 +33,27 @@ final class UserClients implements AutoCloseable {
     }
 
     <T> T withNodeClient(Function<NodeClient, T> work) {
-        NodeClient client = take();
+        return nodeClients.with(work);
+    }
+
+    RegistryResponse sendToRegistry(RegistryRequest request) {
         try {
-            return work.apply(client);
-        } finally {
-            giveBack(client);
+            return registries.with(connection -> connection.send(request));
+        } catch (Failure e) {
+            if (!RegistryConnection.isUnsupported(e)) throw e;
+            throw new Failure(
+                    "the schema registry is switched off on this node (chronik.registry.enable=false)", e.getCause());
         }
     }
 
-    private synchronized NodeClient take() {
-        return idle.isEmpty() ? new NodeClient(properties) : idle.pop();
-    }
-
-    private synchronized void giveBack(NodeClient client) {
-        if (isClosed || idle.size() == MAX_IDLE_NODE_CLIENTS) client.close();
-        else idle.push(client);
+    RecordDecoder decoder() {
+        return new RecordDecoder(new RegistryClient(this::sendToRegistry), schemas, System::currentTimeMillis);
     }
 
     @Override
     public void close() {
-        synchronized (this) {
-            isClosed = true;
-            while (!idle.isEmpty()) idle.pop().close();
-        }
+        nodeClients.close();
+        registries.close();
         admin.close(CLOSE_TIMEOUT);
     }
 }

@@ -92,6 +92,7 @@ enum ExportFormat {
     private static void put(Map<String, @Nullable Object> fields, String name, FoundRecord.@Nullable Payload payload) {
         fields.put(name, payload == null ? null : written(payload));
         if (payload != null && payload.text().isEmpty()) fields.put(name + "Encoding", "base64");
+        if (payload != null) fields.put(name + "Schema", payload.schema());
     }
 
     private static String written(FoundRecord.Payload payload) {

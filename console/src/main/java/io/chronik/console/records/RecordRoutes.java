@@ -17,6 +17,7 @@ import io.chronik.admin.record.FoundRecord;
 import io.chronik.admin.record.NewRecord;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.record.Search;
+import io.chronik.admin.schema.RegistryClient;
 import io.chronik.console.client.ClientPool;
 import io.chronik.server.http.Call;
 import io.chronik.server.http.Parameter;
@@ -62,6 +63,7 @@ public final class RecordRoutes {
             Parameter.integer("partition", "Searches only this partition."),
             Parameter.text("filter", "A filter, as for `chronik consume --filter`."),
             TopicAccess.ISOLATION,
+            TopicAccess.RAW,
             Parameter.integer("limit", "The maximum number of records, from 1 to 1000. Default: 50."),
             Parameter.integer("maxBytes", "Stops after scanning this many bytes. Default: 1 GiB."),
             Parameter.integer("maxMs", "Stops after this many milliseconds, at most 30000. Default: 10000."));
@@ -121,7 +123,8 @@ public final class RecordRoutes {
                         .with(
                                 TOPIC,
                                 Parameter.of("at", Parameter.Type.LONG_TEXT, "`PARTITION:OFFSET`."),
-                                TopicAccess.ISOLATION)
+                                TopicAccess.ISOLATION,
+                                TopicAccess.RAW)
                         .raw(List.of(BodyType.json(FoundRecord.class)), this::read),
                 Route.post("/v1/topics/{topic}/export", READ, "Exports up to 1000 complete records.")
                         .with(
@@ -138,11 +141,24 @@ public final class RecordRoutes {
                                 this::export),
                 Route.post("/v1/topics/{topic}/records", WRITE, "Produces a record with acks=all.")
                         .with(NEW_RECORD)
+                        .with(schemaOf("key"))
+                        .with(schemaOf("value"))
                         .json(RecordPosition.class, this::produce));
     }
 
     private static Parameter encoding(String part) {
         return Parameter.choice(part + "Encoding", "How `" + part + "` is written.", "text", "base64", "hex");
+    }
+
+    private static List<Parameter> schemaOf(String part) {
+        return List.of(
+                Parameter.text(part + "Subject", "Encodes `" + part + "`, which is JSON, with this subject's schema."),
+                Parameter.text(part + "Version", "The version of that subject. Default: `latest`."),
+                Parameter.text(part + "Message", "The name of a Protobuf message. Default: the schema's first."),
+                Parameter.of(
+                        part + "Schema",
+                        Parameter.Type.JSON,
+                        "Instead of a subject, the `schema` of a decoded " + part + "."));
     }
 
     private RecordPage search(Call call) {
@@ -151,16 +167,14 @@ public final class RecordRoutes {
         boolean backwards = parameters.has("direction")
                 ? parameters.oneOf("direction", "older", "newer").equals("older")
                 : from.equals("newest");
-        Search.Query query = new Search.Query(
-                Filter.parse(parameters.find("filter").orElse("")),
-                backwards,
-                parameters.number("limit", 1, MAX_RECORDS).orElse(50L).intValue(),
-                PREVIEW_BYTES);
+        Filter filter = Filter.parse(parameters.find("filter").orElse(""));
+        int limit = parameters.number("limit", 1, MAX_RECORDS).orElse(50L).intValue();
         long maxBytes = parameters.number("maxBytes", 1, 1L << 50).orElse(DEFAULT_SCAN_BYTES);
         Duration maxTime =
                 Duration.ofMillis(parameters.number("maxMs", 1, MAX_SCAN_MS).orElse(DEFAULT_SCAN_MS));
 
         TopicAccess topic = TopicAccess.of(clients, call);
+        Search.Query query = new Search.Query(filter, backwards, limit, PREVIEW_BYTES, topic.decoding());
         Set<TopicPartition> partitions = parameters
                 .number("partition", 0, Integer.MAX_VALUE)
                 .map(index -> Set.of(topic.partition(index)))
@@ -242,7 +256,8 @@ public final class RecordRoutes {
 
     /// Without a partition, the key chooses one in the same way as in Kafka's Java producer.
     private RecordPosition produce(Call call) {
-        NewRecord requested = NewRecord.of(call.parameters(), System.currentTimeMillis());
+        NewRecord requested =
+                NewRecord.of(call.parameters(), System.currentTimeMillis(), new RegistryClient(clients.registry(call)));
         TopicAccess topic = TopicAccess.of(clients, call);
         ByteBuffer key = requested.record().key();
         int hash = key == null ? ThreadLocalRandom.current().nextInt() : Utils.murmur2(Utils.toArray(key));

@@ -3,6 +3,7 @@ package io.chronik.console.records;
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.record.Decoding;
 import io.chronik.admin.record.FoundRecord;
 import io.chronik.admin.record.LeaderClient;
 import io.chronik.admin.record.Search;
@@ -26,9 +27,12 @@ record TopicAccess(
         Call call,
         TopicDescription description,
         Map<TopicPartition, Node> leaders,
-        IsolationLevel isolation) {
+        IsolationLevel isolation,
+        Decoding decoding) {
     static final Parameter ISOLATION =
             Parameter.choice("isolation", "The consumer's isolation level.", "read_uncommitted", "read_committed");
+
+    static final Parameter RAW = Parameter.flag("raw", "Uses the stored bytes of keys and values that have a schema.");
 
     static TopicAccess of(ClientPool clients, Call call) {
         TopicDescription topic = TopicRoutes.named(clients.admin(call), call);
@@ -38,7 +42,8 @@ record TopicAccess(
                 call,
                 topic,
                 Topics.leaders(List.of(topic)),
-                committed ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED);
+                committed ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED,
+                RAW.isSet(call) ? Decoding.NONE : new Decoding(clients.decoder(call), topic.name()));
     }
 
     /// @throws HttpError if the partition does not exist or has no leader
@@ -70,7 +75,11 @@ record TopicAccess(
         return clients.withNodeClient(
                         call,
                         client -> Search.first(
-                                leader(client, partition).log(partition), position.offset(), Integer.MAX_VALUE, budget))
+                                leader(client, partition).log(partition),
+                                position.offset(),
+                                Integer.MAX_VALUE,
+                                budget,
+                                decoding))
                 .filter(found -> found.offset() == position.offset());
     }
 }

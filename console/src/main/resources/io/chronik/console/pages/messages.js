@@ -2,11 +2,13 @@ import { addressOf, pathOf, request } from "../api.js";
 import { bytes, chronik, count, curl, oneLine, some, time } from "../format.js";
 import { Check, Choice, Field, Form, needs, useFields, useWork } from "../forms.js";
 import { Button, Command, Notice, Row, Stack, Table, Toned } from "../parts.js";
-import { read, READINGS } from "../payload.js";
+import { hexPreview, read, readingOf, READINGS } from "../payload.js";
 import { amend, changed, go, stated, withQuery } from "../place.js";
 import { useSearch } from "../search.js";
+import { coloured } from "../syntax.js";
 import { tags, useLayoutEffect, view } from "../view.js";
 import { Record } from "./record.js";
+import { SchemaOf, useUsages } from "./schema-links.js";
 
 const { a, button, code, details, p, progress, summary } = tags;
 
@@ -24,7 +26,7 @@ const PREVIEW_CHARACTERS = 300;
 
 const position = (record) => `${record.partition}:${record.offset}`;
 
-function termsOf({ from, at, partition, filter, isolation, cursor, back, limit = 50 }) {
+function termsOf({ from, at, partition, filter, isolation, raw, cursor, back, limit = 50 }) {
   const place = { oldest: "oldest", live: "end", offset: at || "0", time: `@${at || "-5m"}` }[from] ?? "newest";
   const older = (place === "newest") !== Boolean(back);
   return stated({
@@ -32,6 +34,7 @@ function termsOf({ from, at, partition, filter, isolation, cursor, back, limit =
     partition,
     filter,
     isolation,
+    raw,
     cursor,
     limit,
     direction: back && (older ? "older" : "newer"),
@@ -48,6 +51,7 @@ function commandOf(name, terms) {
     from,
     terms.partition && ["-p", terms.partition],
     terms.isolation && ["--isolation", terms.isolation],
+    terms.raw && "--raw",
   );
 }
 
@@ -63,6 +67,7 @@ const SearchForm = view(({ query, partitions, again }) => {
     value: query[name] ?? "",
     onChange: (event) => ask({ [name]: event.target.value, ...more }),
   });
+  const live = query.from === "live";
   const reading = (name) => ({ value: query[name] ?? "", onChange: (event) => amend({ [name]: event.target.value }) });
   return Form(
     ask,
@@ -91,6 +96,7 @@ const SearchForm = view(({ query, partitions, again }) => {
         placeholder: "text, key:42, value.status=paid, /expression/",
       }),
       button("Search"),
+      Button("Live tail", () => ask({ from: live ? null : "live", at: null }), { "aria-pressed": String(live) }),
     ),
     details(
       summary("Formats, isolation level and filter syntax"),
@@ -98,6 +104,7 @@ const SearchForm = view(({ query, partitions, again }) => {
         Row(
           Choice("Keys as", READINGS, reading("keys")),
           Choice("Values as", READINGS, reading("values")),
+          Check("Raw bytes, without schemas", Boolean(query.raw), (on) => ask({ raw: on || null })),
           Check("Committed records only", Boolean(query.isolation), (on) =>
             ask({ isolation: on ? "read_committed" : null }),
           ),
@@ -144,9 +151,9 @@ function Paging({ start, cursor, stopped, running }, query) {
   ];
 }
 
-async function download(name, records, format) {
+async function download(name, records, format, raw) {
   const file = await request("POST", pathOf("topic", name, "/export"), {
-    body: { format, at: records.map(position).join(",") },
+    body: { format, raw, at: records.map(position).join(",") },
     as: "blob",
   });
   const link = Object.assign(document.createElement("a"), {
@@ -157,8 +164,18 @@ async function download(name, records, format) {
   URL.revokeObjectURL(link.href);
 }
 
-const Preview = (payload, reading) =>
-  payload ? read(payload, reading).slice(0, PREVIEW_CHARACTERS) : Toned("soft", "null");
+function Preview(payload, reading) {
+  if (!payload) return Toned("soft", "null");
+  const as = readingOf(payload, reading);
+  if (as === "hex") {
+    const [hex, text] = hexPreview(payload, PREVIEW_CHARACTERS);
+    return [hex, " ", Toned("soft", text)];
+  }
+  const text = read(payload, reading).slice(0, PREVIEW_CHARACTERS);
+  return as === "json" && /^[{[]/.test(text) ? coloured(text, "json", oneLine) : text;
+}
+
+const hasSchema = ({ value }) => value?.schema || value?.schemaError;
 
 const Hint = ({ text, filter }) =>
   Notice(
@@ -178,7 +195,8 @@ export const Messages = view(({ name, query, session, topic }) => {
   const terms = termsOf(query);
   const search = useSearch(name, terms, live);
   const records = query.back ? search.records.toReversed() : search.records;
-  const exporting = useWork((format) => download(name, records, format));
+  const exporting = useWork((format) => download(name, records, format, terms.raw));
+  const usages = useUsages(name, records);
   const Export = (text, format) =>
     Button(text, () => exporting.run(format), {
       disabled: exporting.busy || !records.length,
@@ -208,10 +226,11 @@ export const Messages = view(({ name, query, session, topic }) => {
         ["Time (UTC)", (record) => time(record.timestamp)],
         ["Key", (record) => Preview(record.key, query.keys), "key"],
         ["Value", (record) => Preview(record.value, query.values), "value"],
+        records.some(hasSchema) && ["Schema", ({ value }) => SchemaOf(value, usages, `${name}-value`, true)],
       ],
       {
         empty: emptiness(search, live, terms.filter),
-        onRow: (record) => getSelection().isCollapsed && go(opened(record)),
+        onRow: (record, event) => getSelection().isCollapsed && !event.target.closest("a") && go(opened(record)),
       },
     ),
     Command(commandOf(name, terms)),

@@ -1,20 +1,21 @@
-import { pathOf, useData } from "../api.js";
-import { bytes, chronik, count, time, visible } from "../format.js";
+import { pathOf, useData, useNews } from "../api.js";
+import { Code } from "../code.js";
+import { bytes, chronik, count, oneLine, time } from "../format.js";
 import { Choice, Dialog, Form, Opener, UrlField } from "../forms.js";
-import { Button, Command, Copy, Facts, Loaded, Row, Soft, Table } from "../parts.js";
-import { read, READINGS } from "../payload.js";
-import { amend } from "../place.js";
-import { tags, useLayoutEffect, useMemo, useRef, useState, view } from "../view.js";
+import { Button, Command, Copy, Facts, Loaded, Notice, Row, Soft, Table, Toned } from "../parts.js";
+import { asJson, hexDump, hexPreview, read, readingOf, READINGS } from "../payload.js";
+import { amend, withQuery } from "../place.js";
+import { tags, useLayoutEffect, useMemo, useState, view } from "../view.js";
+import { SchemaOf, useUsages } from "./schema-links.js";
 
-const { button, h3, mark, pre } = tags;
+const { button, h3, p } = tags;
 
-// A browser takes seconds to lay out megabytes of text, so it gets one part at a time.
-const PART_CHARACTERS = 50000;
 const MAX_HITS = 10000;
 const HEADER_CHARACTERS = 2000;
+const NARROW = matchMedia("(max-width: 700px)");
 
-export const useRecord = (topic, at) =>
-  useData(at && pathOf("topic", topic, `/records/${encodeURIComponent(at)}`), { once: true });
+export const useRecord = (topic, at, raw) =>
+  useData(at && withQuery(pathOf("topic", topic, `/records/${encodeURIComponent(at)}`), { raw }), { once: true });
 
 function hitsOf(text, wanted) {
   const hits = [];
@@ -24,85 +25,88 @@ function hitsOf(text, wanted) {
   return hits;
 }
 
-/** `wanted` is the text to find, and `finder` is the field in which the user types it. */
-const Payload = view(({ title, payload, reading, wanted, finder }) => {
-  const text = useMemo(() => read(payload, reading, true), [payload, reading]);
-  const hits = useMemo(() => hitsOf(text, wanted), [text, wanted]);
-  const [{ hit, part }, setShown] = useState({ hit: 0, part: 0 });
-  const showHit = (index) => setShown({ hit: index, part: Math.floor((hits[index] ?? 0) / PART_CHARACTERS) });
-  const box = useRef();
-  useLayoutEffect(() => showHit(0), [hits]);
-  useLayoutEffect(() => {
-    box.current.scrollTop = (box.current.querySelector("mark")?.offsetTop ?? 0) - 60;
-  }, [hits, hit, part]);
-  const [from, to, at] = [part * PART_CHARACTERS, (part + 1) * PART_CHARACTERS, hits[hit]];
-  const piece = (begin, end) => visible(text.slice(begin, end));
-  const parts = Math.ceil(text.length / PART_CHARACTERS);
+function codeOf(payload, as) {
+  if (as === "hex") return { text: hexDump(payload, NARROW.matches ? 8 : 16), language: "hex" };
+  return as === "json" ? asJson(read(payload, as)) : { text: read(payload, as), language: "text" };
+}
+
+/** With `query`, it has the fields that choose a reading and find text. `children` come below the title. */
+const Payload = view(({ title, payload, reading, query, toggle, children }) => {
+  const as = readingOf(payload, reading);
+  const resizes = useNews("change", NARROW);
+  const code = useMemo(() => codeOf(payload, as), [payload, as, resizes]);
+  const copied = useMemo(() => (as === "hex" ? read(payload, as) : code.text), [code]);
+  const wanted = query?.find;
+  const hits = useMemo(() => hitsOf(code.text, wanted), [code, wanted]);
+  const [hit, setHit] = useState(0);
+  useLayoutEffect(() => setHit(0), [hits]);
+  const progress = `${hit + 1} of ${count(hits.length)}${hits.length === MAX_HITS ? "+" : ""}`;
   return [
-    Row(h3(`${title}, ${bytes(payload.size)}`), Copy({ text, what: `the ${title.toLowerCase()}` })),
-    finder &&
+    Row(h3(`${title}, ${bytes(payload.size)}`), toggle, Copy({ text: copied, what: `the ${title.toLowerCase()}` })),
+    children,
+    query &&
       Form(
-        () => showHit((hit + 1) % hits.length),
+        () => setHit((hit + 1) % hits.length),
         { class: "row" },
-        finder,
-        button(
-          { disabled: !hits.length },
-          hits.length
-            ? `Next (${hit + 1} of ${count(hits.length)}${hits.length === MAX_HITS ? "+" : ""})`
-            : wanted
-              ? "Not found"
-              : "Next",
-        ),
+        !payload.schema &&
+          Choice("Show as", READINGS, {
+            value: reading ?? "",
+            onChange: (event) => amend({ values: event.target.value }),
+          }),
+        UrlField({ title: "Find", name: "find", query }),
+        button({ disabled: !hits.length }, hits.length ? `Next (${progress})` : wanted ? "Not found" : "Next"),
       ),
-    pre(
-      { class: "payload", ref: box, tabIndex: 0 },
-      at >= from && at < to
-        ? [piece(from, at), mark(piece(at, at + wanted.length)), piece(at + wanted.length, to)]
-        : piece(from, to),
-    ),
-    parts > 1 &&
-      Row(
-        Button("Previous part", () => setShown({ hit, part: part - 1 }), { disabled: part === 0 }),
-        Button("Next part", () => setShown({ hit, part: part + 1 }), { disabled: part + 1 === parts }),
-        Soft(`${part + 1} of ${parts}`),
-      ),
+    Code({ ...code, label: `Contents of the ${title.toLowerCase()}`, hit: hits[hit], hitLength: wanted?.length }),
   ];
 });
 
-function headerText({ value }) {
-  const text = value ? read(value) : "null";
-  return text.length > HEADER_CHARACTERS ? `${text.slice(0, HEADER_CHARACTERS)}… (${bytes(value.size)})` : text;
+/** The key or the value. If the node has decoded it, the stored bytes are loaded on request. */
+const Part = view(({ topic, at, part, record, usages, ...shown }) => {
+  const decoded = record[part];
+  const [isRaw, setRaw] = useState(false);
+  const raw = useRecord(topic, isRaw && at, true);
+  const toggle =
+    decoded.schema &&
+    Button("Raw bytes", () => setRaw(!isRaw), {
+      "aria-pressed": String(isRaw),
+      "aria-label": `Raw bytes of the ${part}`,
+    });
+  return Payload(
+    { ...shown, payload: raw.data?.[part] ?? decoded, toggle },
+    decoded.schema && p(SchemaOf(decoded, usages, `${topic}-${part}`)),
+    decoded.schemaError && Notice("warn", `Not decoded: ${oneLine(decoded.schemaError)}`),
+    raw.error && Notice("bad", oneLine(raw.error.message)),
+  );
+});
+
+function HeaderValue({ value }) {
+  if (!value) return "null";
+  const whole = read(value);
+  const text =
+    whole.length > HEADER_CHARACTERS ? `${whole.slice(0, HEADER_CHARACTERS)}… (${bytes(value.size)})` : whole;
+  return readingOf(value) === "hex" ? [text, " ", Toned("soft", hexPreview(value, HEADER_CHARACTERS / 3)[1])] : text;
 }
 
-export const Record = view(({ name, query, writing }) =>
-  Dialog(
+export const Record = view(({ name, query, writing }) => {
+  const loaded = useRecord(name, query.on, query.raw);
+  const usages = useUsages(name, loaded.data ? [loaded.data] : []);
+  const shared = { topic: name, at: query.on, record: loaded.data, usages };
+  return Dialog(
     { title: `Record in ${name}` },
-    Loaded(useRecord(name, query.on), (record) => [
+    Loaded(loaded, (record) => [
       Facts({ Partition: record.partition, Offset: record.offset, "Time (UTC)": time(record.timestamp) }),
-      record.key ? Payload({ title: "Key", payload: record.key, reading: query.keys }) : Soft("The key is null."),
+      record.key ? Part({ ...shared, part: "key", title: "Key", reading: query.keys }) : Soft("The key is null."),
       record.value
-        ? Payload({
-            title: "Value",
-            payload: record.value,
-            reading: query.values,
-            wanted: query.find,
-            finder: [
-              Choice("Show as", READINGS, {
-                value: query.values ?? "",
-                onChange: (event) => amend({ values: event.target.value }),
-              }),
-              UrlField({ title: "Find", name: "find", query }),
-            ],
-          })
+        ? Part({ ...shared, part: "value", title: "Value", reading: query.values, query })
         : Soft("The value is null (a tombstone)."),
       record.headers.length > 0 &&
         Table("Headers", record.headers, [
           ["Header", ({ key }) => key.slice(0, HEADER_CHARACTERS), "wrap"],
-          ["Value", headerText, "wrap"],
+          ["Value", HeaderValue, "wrap"],
         ]),
       record.moreHeaders && Soft("The record has more headers than are shown."),
-      Command(chronik("consume", name, "-p", record.partition, "--from", record.offset, "-n", 1)),
+      Command(chronik("consume", name, "-p", record.partition, "--from", record.offset, "-n", 1, query.raw && "--raw")),
       Row(Opener("Edit and produce again", "produce", query.on, writing)),
     ]),
-  ),
-);
+  );
+});

@@ -1,13 +1,16 @@
 import { change, pathOf, useData } from "../api.js";
-import { chronik, oneLine } from "../format.js";
-import { Action, Check, Deletion, Field, needs, Opener, UrlField, useFields } from "../forms.js";
+import { bytes, chronik, oneLine } from "../format.js";
+import { Action, Deletion, Field, needs, Opener, useFields } from "../forms.js";
 import { Command, counted, Loaded, pageOf, Pager, Row, Soft, Stack, Table, Tabs, Toned } from "../parts.js";
-import { href } from "../place.js";
+import { href, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
+import { GroupLink, TIME_LAG } from "./lag.js";
 import { Messages } from "./messages.js";
 import { Produce } from "./produce.js";
+import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
+import { Settings } from "./topic-settings.js";
 
-const { a, code, h1, strong } = tags;
+const { a, h1 } = tags;
 
 const MorePartitions = view(({ name, now }) => {
   const [{ partitions }, field] = useFields({ partitions: now + 1 });
@@ -23,7 +26,7 @@ const MorePartitions = view(({ name, now }) => {
   );
 });
 
-const Partitions = ({ name, query, session, topic: { partitions, may } }) =>
+const Partitions = ({ name, query, session, size, topic: { partitions, may } }) =>
   Stack(
     Table("Partitions", pageOf(partitions, query), [
       ["Partition", ({ partition }) => a({ href: href(["topics", name], { partition }) }, partition)],
@@ -36,6 +39,7 @@ const Partitions = ({ name, query, session, topic: { partitions, may } }) =>
       ],
       counted("Log start offset", "logStartOffset"),
       counted("High watermark", "highWatermark"),
+      size && ["Size", ({ partition }) => bytes(size.partitionBytes[partition]), "number"],
     ]),
     Pager(partitions.length, query),
     Row(Opener("Add partitions", "grow", null, needs(session, "ALTER", may))),
@@ -43,65 +47,39 @@ const Partitions = ({ name, query, session, topic: { partitions, may } }) =>
     query.do === "grow" && MorePartitions({ name, now: partitions.length }),
   );
 
-const isOwn = (setting) => setting.source === "DYNAMIC_TOPIC_CONFIG";
-
-const Setting = view(({ name, setting }) => {
-  const [{ value, usual }, field, set] = useFields({ value: setting.value ?? "", usual: false });
-  return Action(
-    {
-      title: `Change ${setting.key}`,
-      verb: "Save",
-      act: () => change("PATCH", pathOf("topic", name), { configs: { [setting.key]: usual ? null : value } }),
-      command: chronik("topic alter", name, usual ? ["-d", setting.key] : ["-c", `${setting.key}=${value}`]),
-    },
-    Field("Value", { ...field("value"), disabled: usual }),
-    isOwn(setting) && Check("Reset to the default", usual, (on) => set("usual", on)),
-  );
-});
-
-const Settings = view(({ name, query, session, topic }) =>
+const Groups = view(({ name, query }) =>
   Stack(
-    UrlField({ title: "Name contains", name: "filter", query }),
-    Loaded(useData(pathOf("topic", name, "/configs")), (all) => {
-      const shown = all
-        .filter(({ key }) => key.includes(query.filter ?? ""))
-        .sort((one, other) => isOwn(other) - isOwn(one));
-      const setting = query.do === "set" && all.find(({ key }) => key === query.on);
-      return [
-        Table("Settings", shown, [
-          ["Name", ({ key }) => key, "wrap"],
-          ["Value", ({ value }) => code(oneLine(value ?? "")), "wrap"],
-          [
-            "Source",
-            (each) =>
-              isOwn(each)
-                ? strong("this topic")
-                : Toned("soft", each.source === "DEFAULT_CONFIG" ? "default" : "node setting"),
-          ],
-          [
-            "Action",
-            ({ key }) =>
-              Opener("Change", "set", key, {
-                "aria-label": `Change ${key}`,
-                ...needs(session, "ALTER_CONFIGS", topic.may),
-              }),
-          ],
-        ]),
-        setting && Setting({ name, setting }),
-      ];
-    }),
-    Command(chronik("topic describe", name)),
+    Loaded(useData(withQuery(pathOf("topic", name, "/groups"), { skip: query.skip })), ({ groups, total }) => [
+      Table(
+        "Consumer groups",
+        groups,
+        [
+          ["Name", GroupLink, "wrap"],
+          ["State", ({ state }) => state],
+          counted("Members", "members"),
+          counted("Partitions", "partitions"),
+          counted("Lag", "lag"),
+          TIME_LAG,
+        ],
+        { empty: "No group that you are authorized to see has a member or a committed offset on this topic." },
+      ),
+      Pager(total, query),
+    ]),
+    Command(chronik("group list")),
   ),
 );
 
 const TABS = new Map([
   [undefined, ["Messages", Messages]],
   ["partitions", ["Partitions", Partitions]],
+  ["groups", ["Consumer groups", Groups]],
   ["settings", ["Settings", Settings]],
 ]);
 
 export const Topic = view(({ name, tab, query, session }) => {
   const loaded = useData(pathOf("topic", name));
+  const size = useData(loaded.data && pathOf("topic", name, "/size"));
+  const schemas = useTopicSchemas(name, loaded.data);
   const may = loaded.data?.may;
   const address = (each) => href(each ? ["topics", name, each] : ["topics", name]);
   const [, content] = TABS.get(tab) ?? TABS.get(undefined);
@@ -113,13 +91,16 @@ export const Topic = view(({ name, tab, query, session }) => {
         Opener("Delete", "delete", null, needs(session, "DELETE", may)),
       ],
     ),
+    loaded.data && TopicFacts({ name, topic: loaded.data, size, schemas, session }),
     Tabs(
       "Topic",
       [...TABS].map(([each, [title]]) => [title, address(each)]),
       address(tab),
     ),
-    Loaded(loaded, (topic) => content({ name, query, session, topic })),
-    query.do === "produce" && Produce({ name, at: query.on }),
+    Loaded(loaded, (topic) => content({ name, query, session, topic, size: size.data })),
+    query.do === "produce" &&
+      loaded.data &&
+      Produce({ name, at: query.on, raw: query.raw, subjects: schemas.subjects }),
     query.do === "delete" &&
       Deletion(
         {

@@ -1,0 +1,142 @@
+package io.chronik.console.schemas;
+
+import static io.chronik.admin.schema.RegistryClient.LATEST;
+import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.server.http.AccessLevel.WRITE;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.RegistryError;
+import io.chronik.admin.schema.RegistryQueries;
+import io.chronik.console.api.NamePage;
+import io.chronik.console.api.TopicRoutes;
+import io.chronik.console.client.ClientPool;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Parameter;
+import io.chronik.server.http.Route;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Listing, describing and deleting subjects.
+public record SubjectRoutes(ClientPool clients) {
+    static final Parameter SUBJECT =
+            Parameter.text("subject", "The name of the subject.").required();
+    static final Parameter PERMANENT = Parameter.flag("permanent", "Deletes permanently. Default: a soft deletion.");
+
+    private static final Parameter DELETED = Parameter.flag("deleted", "Includes soft-deleted subjects.");
+    private static final int MAX_SUBJECTS_OF_TOPIC = 20;
+
+    /// `latest` is absent if the user may not read the subject.
+    private record SubjectRow(String subject, boolean deleted, Optional<VersionSummary> latest) {}
+
+    /// `enabled` is false if this node's registry is switched off.
+    private record SubjectList(boolean enabled, int total, List<SubjectRow> subjects) {}
+
+    private record SubjectView(String subject, List<Integer> versions, List<Integer> deletedVersions) {}
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/subjects", READ, "Lists the subjects of the schema registry with their latest versions.")
+                        .with(NamePage.PARAMETERS)
+                        .with(DELETED)
+                        .json(SubjectList.class, this::list),
+                Route.get("/v1/topics/{topic}/subjects", READ, "Lists the subjects that are named after a topic.")
+                        .with(
+                                TopicRoutes.TOPIC,
+                                Parameter.text("context", "A context such as `.staging`. Default: `.`."))
+                        .jsonArray(SubjectRow.class, this::ofTopic),
+                Route.get("/v1/subjects/{subject}", READ, "Returns the version numbers of a subject.")
+                        .with(SUBJECT)
+                        .json(SubjectView.class, this::describe),
+                Route.delete("/v1/subjects/{subject}", WRITE, "Deletes all versions of a subject.")
+                        .with(SUBJECT, PERMANENT)
+                        .action(call -> registry(call).delete(named(call), Optional.empty(), PERMANENT.isSet(call))));
+    }
+
+    /// The subject that the request names. To the registry's client, the empty name would mean the whole registry.
+    static String named(Call call) {
+        String subject = call.parameters().text(SUBJECT.name());
+        if (subject.isEmpty()) throw new Failure("the name of the subject is empty");
+        return subject;
+    }
+
+    /// The versions that are not soft-deleted.
+    static List<Integer> liveVersions(RegistryClient registry, String subject) {
+        try {
+            return registry.versions(subject, false);
+        } catch (Failure e) {
+            if (RegistryError.hasStatus(e, 404)) return List.of();
+            throw e;
+        }
+    }
+
+    private SubjectList list(Call call) {
+        RegistryQueries queries = new RegistryQueries(clients.registry(call));
+        List<String> live;
+        try {
+            live = queries.subjects("", false);
+        } catch (Failure e) {
+            if (RegistryConnection.isUnsupported(e)) return new SubjectList(false, 0, List.of());
+            throw e;
+        }
+        List<String> listed = DELETED.isSet(call) ? queries.subjects("", true) : live;
+        NamePage page = NamePage.of(listed.stream(), call.parameters());
+        Set<String> isLive = Set.copyOf(live);
+        RegistryClient registry = registry(call);
+        List<SubjectRow> rows = page.names().stream()
+                .map(subject -> row(registry, subject, !isLive.contains(subject)))
+                .toList();
+        return new SubjectList(true, page.total(), rows);
+    }
+
+    /// `TOPIC-key`, `TOPIC-value` and `TOPIC-RECORD`. With a further hyphen, the subject is another topic's.
+    private List<SubjectRow> ofTopic(Call call) {
+        String context = call.parameters().find("context").orElse(".");
+        String prefix = (context.equals(".") ? "" : ":" + context + ":")
+                + call.parameters().text(TopicRoutes.TOPIC.name()) + "-";
+        RegistryClient registry = registry(call);
+        return new RegistryQueries(clients.registry(call))
+                .subjects(prefix, false).stream()
+                        .filter(subject -> subject.startsWith(prefix))
+                        .filter(subject -> subject.indexOf('-', prefix.length()) < 0)
+                        .sorted(usualFirst(prefix))
+                        .limit(MAX_SUBJECTS_OF_TOPIC)
+                        .map(subject -> row(registry, subject, false))
+                        .toList();
+    }
+
+    private static Comparator<String> usualFirst(String prefix) {
+        Set<String> usual = Set.of(prefix + "key", prefix + "value");
+        return Comparator.comparing((String subject) -> !usual.contains(subject))
+                .thenComparing(subject -> subject);
+    }
+
+    private static SubjectRow row(RegistryClient registry, String subject, boolean deleted) {
+        try {
+            return new SubjectRow(
+                    subject, deleted, Optional.of(VersionSummary.of(registry.version(subject, LATEST, deleted))));
+        } catch (Failure e) {
+            if (!RegistryError.hasStatus(e, 403) && !RegistryError.hasStatus(e, 404)) throw e;
+            return new SubjectRow(subject, deleted, Optional.empty());
+        }
+    }
+
+    private SubjectView describe(Call call) {
+        RegistryClient registry = registry(call);
+        String subject = named(call);
+        List<Integer> all = registry.versions(subject, true);
+        List<Integer> live = liveVersions(registry, subject);
+        Set<Integer> isLive = Set.copyOf(live);
+        return new SubjectView(
+                subject,
+                live,
+                all.stream().filter(version -> !isLive.contains(version)).toList());
+    }
+
+    private RegistryClient registry(Call call) {
+        return new RegistryClient(clients.registry(call));
+    }
+}

@@ -1,0 +1,74 @@
+// The summary above the tabs of a topic: its size, its subjects, and how the broker validates its records.
+import { pathOf, useData } from "../api.js";
+import { bytes, count, oneLine } from "../format.js";
+import { Facts, Toned } from "../parts.js";
+import { href, withQuery } from "../place.js";
+import { tags, useRef } from "../view.js";
+import { FORMATS, SubjectLink } from "./schema-links.js";
+
+const { a, div, span } = tags;
+const CHECKS = { id: "schema id", payload: "payload" };
+
+/** The topic's settings by name, if the user may see them, and its subjects, which are undefined while loading. */
+export function useTopicSchemas(name, topic) {
+  const mayDescribe = topic?.may?.includes("DESCRIBE_CONFIGS") ?? Boolean(topic);
+  const configs = useData(mayDescribe ? pathOf("topic", name, "/configs") : null).data;
+  const settings = configs && Object.fromEntries(configs.map(({ key, value }) => [key, value]));
+  const context = settings?.["chronik.schema.validation.context"];
+  const path = withQuery(pathOf("topic", name, "/subjects"), { context: context === "." ? null : context });
+  const { data, error } = useData(topic && path, { once: true });
+  const known = useRef();
+  known.current = data ?? (error ? [] : known.current);
+  return { settings, subjects: known.current, error };
+}
+
+function Size({ data, error }) {
+  if (!data) return error?.status === 403 ? Toned("soft", "needs DESCRIBE on the cluster") : "–";
+  const { sizeBytes, replicatedBytes, missingNodes } = data;
+  return [
+    bytes(sizeBytes),
+    replicatedBytes > sizeBytes && Toned("soft", ` (${bytes(replicatedBytes)} with replicas)`),
+    missingNodes.length > 0 && Toned("warn", ` without node ${missingNodes.join(", ")}`),
+  ];
+}
+
+function Subjects(name, { subjects, error }, session) {
+  if (error) return Toned("soft", oneLine(error.message));
+  if (!subjects) return "–";
+  if (subjects.length > 0)
+    return subjects.map(({ subject, latest }) =>
+      div(SubjectLink({ subject }), latest && Toned("soft", ` ${FORMATS[latest.schemaType]} v${latest.version}`)),
+    );
+  const register = a({ href: href(["schemas"], { do: "register", on: `${name}-value` }) }, "register one");
+  return span({ class: "soft" }, "none", !session.readOnly && ["; ", register]);
+}
+
+function Validation(name, settings) {
+  const checks = ["key", "value"].flatMap((part) => {
+    const confluent = settings[`confluent.${part}.schema.validation`]?.toLowerCase() === "true" && CHECKS.id;
+    const check = CHECKS[settings[`chronik.${part}.schema.validation`]] ?? confluent;
+    return check ? `${check} of ${part}s` : [];
+  });
+  const onlyLogs = checks.length > 0 && settings["chronik.schema.validation.action"] === "log";
+  return [
+    a({ href: href(["topics", name, "settings"], { filter: "schema" }) }, checks.join(", ") || "off"),
+    onlyLogs && Toned("warn", " (failures are only logged)"),
+  ];
+}
+
+const recordsIn = (partitions) => partitions.reduce((sum, each) => sum + (each.highWatermark - each.logStartOffset), 0);
+
+export const TopicFacts = ({ name, topic, size, schemas, session }) =>
+  div(
+    { class: "card" },
+    Facts({
+      Records: count(
+        recordsIn(topic.partitions.filter((each) => each.highWatermark !== null && each.logStartOffset !== null)),
+      ),
+      "Size on disk": Size(size),
+      Partitions: count(topic.summary.partitions),
+      Replicas: topic.summary.replicas,
+      Subjects: Subjects(name, schemas, session),
+      "Schema validation": schemas.settings ? Validation(name, schemas.settings) : "–",
+    }),
+  );
