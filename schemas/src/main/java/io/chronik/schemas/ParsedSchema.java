@@ -35,4 +35,10 @@ public interface ParsedSchema {
     default Optional<List<Integer>> messagePath(String messageName) {
         return Optional.empty();
     }
+
+    /// The name that the record name strategies derive a subject from: the full name of an Avro type or of the Protobuf
+    /// message at `messagePath`, or a JSON Schema's title.
+    default Optional<String> recordName(List<Integer> messagePath) {
+        return Optional.empty();
+    }
 }

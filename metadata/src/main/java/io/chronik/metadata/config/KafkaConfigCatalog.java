@@ -106,7 +106,7 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
     }
 
     private static final class Internal {
-        static final SortedMap<String, CatalogEntry> OF_TOPICS = CatalogTable.load("topic-internal.tsv");
+        static final SortedMap<String, CatalogEntry> OF_TOPICS = CatalogTable.loadWithFeatures("topic-internal.tsv");
         static final SortedMap<String, CatalogEntry> OF_GROUPS = CatalogTable.load("group-internal.tsv");
         static final SortedMap<String, CatalogEntry> OF_NODES = CatalogTable.load("broker-internal.tsv");
     }

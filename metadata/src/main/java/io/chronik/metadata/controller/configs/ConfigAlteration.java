@@ -98,7 +98,10 @@ public final class ConfigAlteration {
         Map<String, String> after = new HashMap<>(current(resource));
         gone.forEach(after::remove);
         after.putAll(changed);
-        if (resource.type() == ConfigResource.Type.TOPIC) InternalTopics.checkConfigs(resource.name(), after);
+        if (resource.type() == ConfigResource.Type.TOPIC) {
+            InternalTopics.checkConfigs(resource.name(), after);
+            SchemaValidationCheck.check(image, current(resource), after);
+        }
         admission.admitConfigs(resource, current(resource), after);
     }
 

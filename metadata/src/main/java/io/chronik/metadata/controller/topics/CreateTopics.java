@@ -12,6 +12,7 @@ import io.chronik.metadata.config.EffectiveSetting;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
+import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -203,6 +204,7 @@ public final class CreateTopics {
         }
         configs.forEach(this::checkConfig);
         InternalTopics.checkConfigs(topic.name(), configs);
+        SchemaValidationCheck.check(image, Map.of(), configs);
         return configs;
     }
 

@@ -1,0 +1,124 @@
+package io.chronik.metadata.config;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// How a topic's records are validated against the schema registry. The registry's module declares these settings
+/// and acts on them. They are resolved here, because the controller must reject contradictory ones.
+///
+/// @param rejects false if invalid records are only counted and logged
+/// @param context the registry's context of the subjects
+public record SchemaValidationConfig(Rule key, Rule value, boolean rejects, String context) {
+    private static final String ACTION = "chronik.schema.validation.action";
+    private static final String CONTEXT = "chronik.schema.validation.context";
+
+    private static final Names KEY = new Names(
+            "chronik.key.schema.validation",
+            "confluent.key.schema.validation",
+            "chronik.key.subject.name.strategy",
+            "confluent.key.subject.name.strategy");
+    private static final Names VALUE = new Names(
+            "chronik.value.schema.validation",
+            "confluent.value.schema.validation",
+            "chronik.value.subject.name.strategy",
+            "confluent.value.subject.name.strategy");
+
+    /// The validation of either keys or values.
+    public record Rule(Level level, Strategy strategy) {}
+
+    public enum Level {
+        OFF,
+        /// The schema must be registered under the subject.
+        ID,
+        /// The payload must also decode with the schema.
+        PAYLOAD
+    }
+
+    /// How the subject is named, with the name of Confluent's class for it.
+    public enum Strategy {
+        TOPIC(".TopicNameStrategy"),
+        RECORD(".RecordNameStrategy"),
+        TOPIC_RECORD(".TopicRecordNameStrategy");
+
+        private final String classSuffix;
+
+        Strategy(String classSuffix) {
+            this.classSuffix = classSuffix;
+        }
+
+        private static Strategy parse(String value) {
+            for (Strategy strategy : values()) if (value.endsWith(strategy.classSuffix)) return strategy;
+            return valueOf(constantName(value));
+        }
+    }
+
+    /// `own` are a topic's own configs, each of which is valid.
+    public static SchemaValidationConfig of(Map<String, String> own) {
+        String context = find(own, CONTEXT).orElse(".");
+        return new SchemaValidationConfig(
+                KEY.rule(own),
+                VALUE.rule(own),
+                find(own, ACTION).orElse("reject").equals("reject"),
+                context.startsWith(".") ? context : "." + context);
+    }
+
+    /// Whether the configs `own` switch validation on.
+    public static boolean isEnabled(Map<String, String> own) {
+        return !own.isEmpty() && (KEY.level(own) != Level.OFF || VALUE.level(own) != Level.OFF);
+    }
+
+    /// What is wrong with the combination of the configs `own`.
+    public static Optional<String> problem(Map<String, String> own) {
+        return KEY.conflict(own)
+                .or(() -> VALUE.conflict(own))
+                .or(() -> find(own, CONTEXT)
+                        .filter(context -> context.contains(":"))
+                        .map(_ -> "Invalid value for " + CONTEXT + ": write the name without colons, as in .staging"));
+    }
+
+    /// The settings of keys or of values, each under Chronik's name and Confluent's.
+    private record Names(String level, String confluentLevel, String strategy, String confluentStrategy) {
+        Rule rule(Map<String, String> own) {
+            return new Rule(
+                    level(own),
+                    find(own, strategy)
+                            .or(() -> find(own, confluentStrategy))
+                            .map(Strategy::parse)
+                            .orElse(Strategy.TOPIC));
+        }
+
+        Level level(Map<String, String> own) {
+            String value = own.get(level);
+            if (value != null) return Level.valueOf(constantName(value.strip()));
+            return isConfluentOn(own) ? Level.ID : Level.OFF;
+        }
+
+        private boolean isConfluentOn(Map<String, String> own) {
+            return Boolean.parseBoolean(own.getOrDefault(confluentLevel, "").trim());
+        }
+
+        Optional<String> conflict(Map<String, String> own) {
+            Rule rule = rule(own);
+            if (own.containsKey(confluentLevel) && isConfluentOn(own) == (rule.level == Level.OFF)) {
+                return Optional.of(contradiction(own, level, confluentLevel));
+            }
+            return find(own, confluentStrategy)
+                    .filter(value -> Strategy.parse(value) != rule.strategy)
+                    .map(_ -> contradiction(own, strategy, confluentStrategy));
+        }
+    }
+
+    private static String contradiction(Map<String, String> own, String one, String other) {
+        return one + "=" + own.get(one) + " contradicts " + other + "=" + own.get(other)
+                + "; delete one of them, or change both";
+    }
+
+    private static Optional<String> find(Map<String, String> own, String name) {
+        return Optional.ofNullable(own.get(name)).map(String::strip);
+    }
+
+    private static String constantName(String value) {
+        return value.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+}

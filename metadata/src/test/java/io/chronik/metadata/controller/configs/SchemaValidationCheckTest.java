@@ -1,0 +1,71 @@
+package io.chronik.metadata.controller.configs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.config.SchemaValidationConfig;
+import io.chronik.metadata.config.SchemaValidationConfig.Level;
+import io.chronik.metadata.config.SchemaValidationConfig.Rule;
+import io.chronik.metadata.config.SchemaValidationConfig.Strategy;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SchemaValidationCheckTest {
+    private static final String STRATEGIES = "io.confluent.kafka.serializers.subject.";
+
+    @Test
+    void confluentsSettingsAreUnderstoodAndCanBeTightened() {
+        Map<String, String> own = Map.of(
+                "confluent.key.schema.validation", " TRUE",
+                "confluent.key.subject.name.strategy", STRATEGIES + "TopicRecordNameStrategy",
+                "confluent.value.schema.validation", "true",
+                "confluent.value.subject.name.strategy", STRATEGIES + "RecordNameStrategy",
+                "chronik.value.schema.validation", "payload",
+                "chronik.schema.validation.context", "staging");
+
+        SchemaValidationCheck.check(ClusterImage.EMPTY, Map.of(), own);
+
+        assertThat(SchemaValidationConfig.of(own))
+                .isEqualTo(new SchemaValidationConfig(
+                        new Rule(Level.ID, Strategy.TOPIC_RECORD),
+                        new Rule(Level.PAYLOAD, Strategy.RECORD),
+                        true,
+                        ".staging"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "value.schema.validation, off, true",
+        "key.schema.validation, payload, false",
+        "key.subject.name.strategy, record, " + STRATEGIES + "TopicRecordNameStrategy"
+    })
+    void contradictorySettingsAreRejected(String name, String ours, String confluents) {
+        Map<String, String> own = Map.of("chronik." + name, ours, "confluent." + name, confluents);
+
+        assertThatThrownBy(() -> SchemaValidationCheck.check(ClusterImage.EMPTY, Map.of(), own))
+                .isInstanceOf(InvalidConfigurationException.class)
+                .hasMessageContaining("chronik." + name + "=" + ours + " contradicts confluent." + name);
+    }
+
+    @Test
+    void aNodeOfAnOlderReleasePreventsSwitchingValidationOnButNotOff() {
+        ClusterImage image = ClusterImage.EMPTY.apply(
+                new Command.AddNode(new NodeImage(2, 1, Uuid.ONE_UUID, List.of(), null, false)));
+        Map<String, String> on = Map.of("chronik.value.schema.validation", "id");
+
+        assertThatThrownBy(() -> SchemaValidationCheck.check(image, Map.of(), on))
+                .isInstanceOf(InvalidConfigurationException.class)
+                .hasMessageContaining("the nodes [2] run an older release");
+        assertThatCode(() -> SchemaValidationCheck.check(image, on, Map.of("chronik.value.schema.validation", "off")))
+                .doesNotThrowAnyException();
+    }
+}
