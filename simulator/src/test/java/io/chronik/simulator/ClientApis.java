@@ -100,6 +100,7 @@ public final class ClientApis {
                         new PartitionLookup(metadata, registry),
                         new LeaderHints(metadata::image, addresses),
                         coordinators.verifier(),
+                        handlers.batchChecks(),
                         new NoMeter()));
         return new ClientApis(ofClients, handlers.forNodes(), coordinators::close);
     }

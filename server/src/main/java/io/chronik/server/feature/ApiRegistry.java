@@ -2,6 +2,7 @@ package io.chronik.server.feature;
 
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ProtocolExtensions;
+import io.chronik.server.api.records.BatchCheck;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizationTable;
 import java.util.Collections;
@@ -18,6 +19,7 @@ public final class ApiRegistry {
     private final Map<ApiKeys, ApiHandler> forNodes = new EnumMap<>(ApiKeys.class);
     private final Map<Integer, ApiHandler> clientExtensions = new HashMap<>();
     private final Map<Integer, ApiHandler> nodeExtensions = new HashMap<>();
+    private BatchCheck.Source batchChecks = BatchCheck.Source.NONE;
     private boolean frozen;
 
     /// The handlers of all features, by API.
@@ -27,7 +29,8 @@ public final class ApiRegistry {
             Map<ApiKeys, ApiHandler> forClients,
             Map<ApiKeys, ApiHandler> forNodes,
             ProtocolExtensions clientExtensions,
-            ProtocolExtensions nodeExtensions) {}
+            ProtocolExtensions nodeExtensions,
+            BatchCheck.Source batchChecks) {}
 
     public ApiRegistry(AuthorizationTable table) {
         this.table = table;
@@ -67,6 +70,14 @@ public final class ApiRegistry {
             throw new IllegalArgumentException("tag " + tag + " is registered twice");
     }
 
+    /// Checks produced batches before they are appended. Only one feature can do so.
+    public void checkBatchesWith(BatchCheck.Source checks) {
+        if (frozen) throw new IllegalStateException("batch checks must be registered during the install phase");
+        if (!batchChecks.equals(BatchCheck.Source.NONE))
+            throw new IllegalArgumentException("batch checks are registered twice");
+        batchChecks = checks;
+    }
+
     /// Ends registration. The node calls this after the install phase.
     public Handlers freeze() {
         frozen = true;
@@ -74,6 +85,7 @@ public final class ApiRegistry {
                 Collections.unmodifiableMap(forClients),
                 Collections.unmodifiableMap(forNodes),
                 new ProtocolExtensions(clientExtensions),
-                new ProtocolExtensions(nodeExtensions));
+                new ProtocolExtensions(nodeExtensions),
+                batchChecks);
     }
 }

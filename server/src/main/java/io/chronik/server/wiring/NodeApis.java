@@ -122,7 +122,10 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         NodeMetrics metrics = node.resources().metrics();
         Lanes lanes = node.resources().lanes();
         LeaderHints leaders = new LeaderHints(node.metadata()::image, node.addresses());
-        apis.add(ApiKeys.PRODUCE, new ProduceHandler(lookup, leaders, coordinators.verifier(), metrics.produced()));
+        apis.add(
+                ApiKeys.PRODUCE,
+                new ProduceHandler(
+                        lookup, leaders, coordinators.verifier(), ofFeatures.batchChecks(), metrics.produced()));
         apis.add(
                 ApiKeys.FETCH,
                 new FetchHandler(

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.log.FileLogStore;
 import io.chronik.log.ManualSyncer;
+import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.FileDisk;
@@ -40,6 +41,7 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
     final ManualSyncer syncer = new ManualSyncer();
     final Map<Integer, Partition> partitions = new TreeMap<>();
     final Map<Integer, VirtualTime.PausableLane> lanes = new TreeMap<>();
+    final Map<Integer, PartitionLog> logs = new TreeMap<>();
     final List<FetchPoint> points = new ArrayList<>();
     final List<IsrProposal> proposals = new ArrayList<>();
     final List<AppendOutcome> outcomes = new ArrayList<>();
@@ -53,17 +55,9 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
         VirtualTime.PausableLane lane = time.pausableLane();
         lanes.put(index, lane);
         TopicIdPartition id = new TopicIdPartition(topicId, index, "topic");
-        Partition partition = new Partition(
-                id,
-                SELF,
-                lane,
-                () -> 1_000,
-                store.openOrCreate(id, LogSettings.defaults(), 0),
-                syncer,
-                this,
-                1,
-                MAX_LAG_MS,
-                0);
+        PartitionLog log = store.openOrCreate(id, LogSettings.defaults(), 0);
+        logs.put(index, log);
+        Partition partition = new Partition(id, SELF, lane, () -> 1_000, log, syncer, this, 1, MAX_LAG_MS, 0);
         partitions.put(index, partition);
         return partition;
     }

@@ -13,6 +13,7 @@ import io.chronik.replication.FetchResult;
 import io.chronik.replication.FollowerPosition;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.AdvertisedAddress;
+import io.chronik.server.api.records.BatchCheck;
 import io.chronik.server.api.records.DeleteRecordsHandler;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.ListOffsetsHandler;
@@ -284,7 +285,7 @@ class ReplicatedReadsTest {
                                 .setRecords(records))));
         RecordedRequest request =
                 new RecordedRequest(RecordedRequest.received(ApiKeys.PRODUCE, version, data), connection);
-        new ProduceHandler(lookup, leaders, NoTransactions.GATE, meter).handle(request);
+        new ProduceHandler(lookup, leaders, NoTransactions.GATE, BatchCheck.Source.NONE, meter).handle(request);
         return request;
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.server.api.records;
 
+import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.replication.Acks;
 import io.chronik.replication.AppendOutcome;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -55,13 +57,19 @@ public final class ProduceHandler implements ApiHandler {
     private final PartitionLookup lookup;
     private final LeaderHints leaders;
     private final TransactionVerifier verifier;
+    private final CheckedBatches checks;
     private final ProduceMeter meter;
 
     public ProduceHandler(
-            PartitionLookup lookup, LeaderHints leaders, TransactionVerifier verifier, ProduceMeter meter) {
+            PartitionLookup lookup,
+            LeaderHints leaders,
+            TransactionVerifier verifier,
+            BatchCheck.Source checks,
+            ProduceMeter meter) {
         this.lookup = lookup;
         this.leaders = leaders;
         this.verifier = verifier;
+        this.checks = new CheckedBatches(checks, lookup);
         this.meter = meter;
     }
 
@@ -86,13 +94,15 @@ public final class ProduceHandler implements ApiHandler {
                 if (!(partition.records() instanceof MemoryRecords records)) continue;
                 ProducedBatchHeader batch = new ProducedBatchHeader(records.buffer());
                 if (!batch.isTransactional()) continue;
-                writers.add(new TransactionVerifier.Writer(
-                        Objects.requireNonNullElse(data.transactionalId(), ""),
-                        batch.producerId(),
-                        batch.producerEpoch()));
+                writers.add(writer(data, batch));
             }
         }
         return writers;
+    }
+
+    private static TransactionVerifier.Writer writer(ProduceRequestData data, ProducedBatchHeader batch) {
+        return new TransactionVerifier.Writer(
+                Objects.requireNonNullElse(data.transactionalId(), ""), batch.producerId(), batch.producerEpoch());
     }
 
     /// One Produce in progress, with a result slot per partition. Each slot is filled exactly once, on its
@@ -107,6 +117,9 @@ public final class ProduceHandler implements ApiHandler {
 
         /// The appends that must first be verified with the transaction coordinator.
         private final Map<Partition, Consumer<Errors>> unverified = new LinkedHashMap<>(0);
+
+        /// Their checks start when nothing can fail the request as a whole any more, which would release its bytes.
+        private final List<CheckedAppend> unchecked = new ArrayList<>(0);
 
         private volatile @Nullable RuntimeException failure;
         private ProduceResponse response = new ProduceResponse(new ProduceResponseData());
@@ -161,6 +174,7 @@ public final class ProduceHandler implements ApiHandler {
                     append(topic, topic.partitionData().get(i), slots.get(i));
                 }
             }
+            for (CheckedAppend append : unchecked) append.submit();
             for (TransactionVerifier.Writer writer : writers) verifier.pass(writer, addsPartitions(), unverified);
         }
 
@@ -187,7 +201,10 @@ public final class ProduceHandler implements ApiHandler {
                         onFilled();
                         return;
                     }
-                    if (!batch.isTransactional()) {
+                    BatchCheck check = checks.find(request.connection().id(), partition);
+                    if (check != null) {
+                        unchecked.add(new CheckedAppend(check, partition, records, slot));
+                    } else if (!batch.isTransactional()) {
                         partition.lane().execute(() -> append(partition, records, slot));
                     } else if (unverified.put(partition, error -> appendUnless(error, partition, records, slot))
                             != null) {
@@ -219,6 +236,58 @@ public final class ProduceHandler implements ApiHandler {
                     "The transaction coordinator did not confirm that this partition is part of the transaction: "
                             + error);
             onFilled();
+        }
+
+        /// An append that a feature checks first.
+        private final class CheckedAppend implements CheckedBatches.Continuation {
+            private final BatchCheck check;
+            private final Partition partition;
+            private final MemoryRecords records;
+            private final PartitionProduceResponse slot;
+
+            CheckedAppend(BatchCheck check, Partition partition, MemoryRecords records, PartitionProduceResponse slot) {
+                this.check = check;
+                this.partition = partition;
+                this.records = records;
+                this.slot = slot;
+            }
+
+            void submit() {
+                checks.submit(check, request.connection().id(), partition, records, this);
+            }
+
+            /// A transactional batch joins the request's others, so that the coordinator is asked once.
+            @Override
+            public void onCheckedAtOnce(Optional<Rejected> rejection) {
+                if (rejection.isEmpty() && new ProducedBatchHeader(records.buffer()).isTransactional()) {
+                    unverified.merge(partition, this::onVerified, Consumer::andThen);
+                } else onCheckedLater(rejection);
+            }
+
+            @Override
+            public void onCheckedLater(Optional<Rejected> rejection) {
+                ProducedBatchHeader batch = new ProducedBatchHeader(records.buffer());
+                if (rejection.isPresent()) partition.lane().execute(() -> reject(rejection.get()));
+                else if (!batch.isTransactional()) partition.lane().execute(() -> append(partition, records, slot));
+                else verifier.pass(writer(data, batch), addsPartitions(), Map.of(partition, this::onVerified));
+            }
+
+            private void onVerified(Errors error) {
+                appendUnless(error, partition, records, slot);
+            }
+
+            private void reject(Rejected why) {
+                if (why.error().exception() instanceof RetriableException) partition.onRetriableRejection(records);
+                AppendOutcome outcome = why.error() == Errors.NOT_LEADER_OR_FOLLOWER
+                        ? new AppendOutcome.NotLeader()
+                        : new AppendOutcome.Rejected(
+                                why.error(),
+                                why.message(),
+                                why.recordErrors(),
+                                partition.view().log().startOffset());
+                guarded(() -> fill(slot, partition, outcome, records.sizeInBytes()));
+                onFilled();
+            }
         }
 
         private PartitionLookup.Found find(TopicProduceData topic, int index) {

@@ -20,6 +20,7 @@ class ProduceByIdTest {
             new PartitionLookup(() -> ClusterImage.EMPTY, _ -> Optional.empty()),
             new LeaderHints(() -> ClusterImage.EMPTY, (_, _) -> Optional.empty()),
             NoTransactions.GATE,
+            BatchCheck.Source.NONE,
             new SilentMeter());
 
     @ParameterizedTest
