@@ -77,6 +77,7 @@ public final class Cases {
         cases.add(new Case.Lifecycle("idle-partitions", ALONE, 1, ManyPartitions.idle(2000)));
         cases.add(new Case.Lifecycle("recovery-10gib", ALONE, 2, Recoveries.ofGib(10)));
         cases.add(new Case.Lifecycle("recovery-1gib", BOTH, 2, Recoveries.ofGib(1)));
+        RegistryCases.addTo(cases, ALONE);
         clusters(cases, quietMinutes);
         return cases;
     }

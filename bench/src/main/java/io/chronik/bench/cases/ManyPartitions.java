@@ -108,7 +108,7 @@ final class ManyPartitions {
         while (openPartitionFiles(pid) > 0 && System.nanoTime() < endNs) LockSupport.parkNanos(50_000_000);
     }
 
-    private static long liveHeapBytes(long pid) {
+    static long liveHeapBytes(long pid) {
         try {
             Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
             Process process = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.class_histogram").start();

@@ -12,6 +12,7 @@ import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,10 +29,14 @@ public final class JavaProducer {
     private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
 
     public JavaProducer(Target target, String topic, int recordBytes, int batchBytes, int lingerMs) {
+        this(target, topic, randomBytes(recordBytes), batchBytes, lingerMs);
+    }
+
+    /// Every record has `value`.
+    public JavaProducer(Target target, String topic, byte[] value, int batchBytes, int lingerMs) {
         this.target = target;
         this.topic = topic;
-        this.value = new byte[recordBytes];
-        new Random(7).nextBytes(value);
+        this.value = value.clone();
         this.settings = target.settings(Map.of(
                 ProducerConfig.BOOTSTRAP_SERVERS_CONFIG,
                 target.bootstrap(),
@@ -43,6 +48,12 @@ public final class JavaProducer {
                 lingerMs));
     }
 
+    private static byte[] randomBytes(int count) {
+        byte[] bytes = new byte[count];
+        new Random(7).nextBytes(bytes);
+        return bytes;
+    }
+
     private KafkaProducer<byte[], byte[]> open() {
         return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
@@ -50,6 +61,16 @@ public final class JavaProducer {
     /// Records acknowledged by all calls so far.
     public long acknowledged() {
         return acknowledged.get();
+    }
+
+    /// Sends one record, and returns whether the broker rejected it as invalid.
+    public boolean isRejected() {
+        try (KafkaProducer<byte[], byte[]> producer = open()) {
+            var _ = producer.send(new ProducerRecord<>(topic, value), (metadata, error) -> onAnswer(error));
+        }
+        if (failure.get() instanceof InvalidRecordException) return true;
+        checkFailure();
+        return false;
     }
 
     /// Closed loop: as fast as the producer takes records, for `warmUpSeconds` and then, measured, for `seconds`, until

@@ -37,6 +37,7 @@ public final class TargetRows {
         TransactionTargets.addTo(bars);
         SecurityTargets.addTo(bars);
         QuotaTargets.addTo(bars);
+        RegistryTargets.addTo(bars);
         lifecycle(bars);
         ClusterTargets.addTo(bars);
         return bars;

@@ -1,0 +1,54 @@
+package io.chronik.bench.cases;
+
+import io.chronik.bench.broker.BrokerProcess;
+import io.chronik.bench.broker.Recipe;
+import io.chronik.bench.load.RegistryCalls;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import io.chronik.bench.load.Measured;
+
+/// The cases of the schema registry. Each run gets a new node, with the registry on a port of its own.
+public final class RegistryCases {
+    public static final String LARGE = "registry-10000-subjects";
+    public static final String ID_CHECK = "registry-validate-id";
+    public static final String PAYLOAD_CHECK = "registry-validate-payload";
+
+    /// How much longer it takes from the launch to the first schema than a start without schemas takes.
+    public static final String LOAD_SECONDS = "loadSeconds";
+
+    public static final String FIRST_READ_SECONDS = "firstReadSeconds";
+    public static final String HEAP_MB = "heapMb";
+    public static final String REGISTRATIONS_PER_SECOND = "registrationsPerSecond";
+
+    private RegistryCases() {}
+
+    static void addTo(List<Case> cases, List<String> brokers) {
+        cases.add(new Case.Lifecycle(LARGE, brokers, 1, onNode(LargeRegistry::measure)));
+        cases.add(new Case.Lifecycle(ID_CHECK, brokers, 5, onNode(new ValidatedProduce("id")::measure)));
+        cases.add(new Case.Lifecycle(PAYLOAD_CHECK, brokers, 5, onNode(new ValidatedProduce("payload")::measure)));
+    }
+
+    private static Case.LifecycleRun onNode(BiFunction<BrokerProcess, RegistryCalls, Measured> run) {
+        return (Recipe recipe, Path work) -> {
+            String address = "127.0.0.1:" + freePort();
+            try (BrokerProcess broker =
+                    BrokerProcess.start(recipe.with(Map.of("chronik.registry.listener", address)), work)) {
+                return run.apply(broker, new RegistryCalls(address));
+            }
+        };
+    }
+
+    private static int freePort() {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

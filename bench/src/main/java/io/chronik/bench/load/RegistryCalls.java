@@ -1,0 +1,69 @@
+package io.chronik.bench.load;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.util.Map;
+
+/// Calls a schema registry's REST API over persistent connections, as the Java serializers do. Thread-safe.
+public record RegistryCalls(String address) {
+    /// The most threads that get a persistent connection each.
+    public static final int MAX_CONNECTIONS = 16;
+
+    private static final int TIMEOUT_MS = 60_000;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    static {
+        System.setProperty("http.maxConnections", Integer.toString(MAX_CONNECTIONS));
+    }
+
+    /// Registers an Avro schema, and returns its id.
+    public int register(String subject, String schema) {
+        try {
+            HttpURLConnection connection = open("/subjects/" + subject + "/versions");
+            connection.setDoOutput(true);
+            connection.setRequestProperty("Content-Type", "application/vnd.schemaregistry.v1+json");
+            connection.getOutputStream().write(JSON.writeValueAsBytes(Map.of("schema", schema)));
+            return read(connection).required("id").asInt();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public String schema(int id) {
+        return get("/schemas/ids/" + id).required("schema").asText();
+    }
+
+    /// @throws UncheckedIOException unless the status is 200
+    public JsonNode get(String path) {
+        try {
+            return read(open(path));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+        var connection =
+                (HttpURLConnection) URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
+        connection.setReadTimeout(TIMEOUT_MS);
+        connection.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json");
+        return connection;
+    }
+
+    private static JsonNode read(HttpURLConnection connection) throws IOException {
+        int status = connection.getResponseCode();
+        try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            byte[] bytes = body == null ? new byte[0] : body.readAllBytes();
+            if (status != 200) throw new IOException("HTTP " + status + ": " + new String(bytes, UTF_8));
+            return JSON.readTree(bytes);
+        }
+    }
+}
