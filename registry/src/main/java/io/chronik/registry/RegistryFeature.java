@@ -10,6 +10,7 @@ import io.chronik.registry.cluster.PeerCodec;
 import io.chronik.registry.http.RegistryHttpApi;
 import io.chronik.registry.service.NodeRegistry;
 import io.chronik.registry.service.RegistryMetrics;
+import io.chronik.registry.validation.SchemaValidation;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.config.HttpConfig;
 import io.chronik.server.config.Listeners;
@@ -52,6 +53,7 @@ public final class RegistryFeature implements Feature {
 
     private volatile @Nullable Lazy<NodeRegistry> registry;
     private volatile @Nullable ServingContext serving;
+    private final SchemaValidation validation = new SchemaValidation(() -> requireNonNull(registry).get().view());
 
     @Override
     public String name() {
@@ -69,6 +71,7 @@ public final class RegistryFeature implements Feature {
     @Override
     public void configure(NodeContext node) {
         node.metrics().register(families -> RegistryMetrics.collect(families, metricsIfUsed()));
+        node.metrics().register(validation::collect);
         if (node.config().settings().flag(ENABLE)) {
             Listeners listeners = node.config().listeners();
             node.router()
@@ -84,6 +87,7 @@ public final class RegistryFeature implements Feature {
     public void install(ClusterContext cluster) {
         Lazy<NodeRegistry> lazy = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeRegistry(cluster)));
         registry = lazy;
+        installValidation(cluster);
         cluster.node().health().add(() -> findings(cluster.metadata(), cluster.nodeId()));
         cluster.apis()
                 .addInterBrokerExtension(
@@ -96,6 +100,14 @@ public final class RegistryFeature implements Feature {
                             RegistryCodec.TAG,
                             request -> Thread.startVirtualThread(request.guarded(
                                     () -> lazy.get().carrierHandler().handle(request))));
+        }
+    }
+
+    private void installValidation(ClusterContext cluster) {
+        cluster.metadata().addListener(cluster.node().lifecycle().onStop(validation));
+        cluster.apis().checkBatchesWith(validation);
+        if (!cluster.node().config().settings().flag(ENABLE)) {
+            cluster.node().health().add(validation::findingsWithoutRegistry);
         }
     }
 

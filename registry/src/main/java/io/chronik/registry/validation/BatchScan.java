@@ -1,0 +1,85 @@
+package io.chronik.registry.validation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.RecordCursor.Caps;
+import io.chronik.log.batch.RecordReader;
+import io.chronik.log.batch.RecordReader.UnreadableBatchException;
+import io.chronik.metadata.config.SchemaValidationConfig;
+import io.chronik.metadata.config.SchemaValidationConfig.Level;
+import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.state.RegistryState;
+import io.chronik.registry.validation.FieldCheck.Requirement;
+import io.chronik.schemas.wire.WireFormat;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// Reads a batch once, and checks each record's key and value. Immutable.
+final class BatchScan {
+    /// The limit on a compressed key or value whose payload is validated, which must be in memory as a whole.
+    static final int MAX_FIELD_BYTES = 16 << 20;
+
+    /// Enough for a schema id and the longest message indexes.
+    private static final int ID_BYTES = 1024;
+
+    private static final Caps FULL = new Caps(Integer.MAX_VALUE, 256 << 20, 64 << 20);
+    private static final Caps QUICK = new Caps(Integer.MAX_VALUE, 256 << 10, 256 << 10);
+
+    private static final List<ByteBuffer> HEADERS = List.of(
+            ByteBuffer.wrap(WireFormat.KEY_HEADER.getBytes(UTF_8)),
+            ByteBuffer.wrap(WireFormat.VALUE_HEADER.getBytes(UTF_8)));
+    private static final int KEY_HEADER = 0;
+    private static final int VALUE_HEADER = 1;
+
+    private final Requirement keys;
+    private final Requirement values;
+    private final ParsedSchemas parsedSchemas;
+    private final int keptBytes;
+
+    BatchScan(String topic, SchemaValidationConfig config, ParsedSchemas parsedSchemas) {
+        this.keys = new Requirement(topic, "key", config.key(), config.context());
+        this.values = new Requirement(topic, "value", config.value(), config.context());
+        this.parsedSchemas = parsedSchemas;
+        boolean payloads = config.key().level() == Level.PAYLOAD || config.value().level() == Level.PAYLOAD;
+        this.keptBytes = payloads ? MAX_FIELD_BYTES : ID_BYTES;
+    }
+
+    /// Whether the batch is certainly valid, as far as an event loop can afford to find out: it parses no schema,
+    /// decompresses little, and stops at the first violation.
+    boolean passesQuickly(ByteBuffer batch, RegistryState state) {
+        return !keys.needsParsedSchema()
+                && !values.needsParsedSchema()
+                && scan(batch, state, QUICK, true).isEmpty();
+    }
+
+    BatchFindings scan(ByteBuffer batch, RegistryState state) {
+        return scan(batch, state, FULL, false);
+    }
+
+    private BatchFindings scan(ByteBuffer batch, RegistryState state, Caps caps, boolean stopAtFirst) {
+        FieldCheck key = new FieldCheck(keys, state, parsedSchemas);
+        FieldCheck value = new FieldCheck(values, state, parsedSchemas);
+        BatchFindings findings = new BatchFindings();
+        int count = BatchHeader.recordCount(batch, batch.position());
+        int index = 0;
+        try (RecordReader reader = RecordReader.over(batch, caps, keptBytes, HEADERS)) {
+            for (; index < count; index++) {
+                findings.onRecord();
+                reader.next();
+                Violation violation = key.check(reader.key(), reader.header(KEY_HEADER));
+                if (violation == null) violation = value.check(reader.value(), reader.header(VALUE_HEADER));
+                if (violation == null) continue;
+                findings.add(index, violation);
+                if (stopAtFirst) break;
+            }
+        } catch (UnreadableBatchException unreadable) {
+            findings.add(
+                    index,
+                    new Violation(
+                            FailureReason.UNREADABLE_BATCH,
+                            () -> "The batch cannot be read for validation: " + unreadable.getMessage() + "."));
+        }
+        return findings;
+    }
+}
