@@ -79,8 +79,8 @@ final class LargeRegistry {
         List<String> fields = IntStream.range(0, FIRST_FIELDS + version)
                 .mapToObj(i -> "{\"name\":\"attribute" + i + "\",\"type\":[\"null\",\"string\"],\"default\":null}")
                 .toList();
-        return "{\"type\":\"record\",\"name\":\"" + name(subject) + "\",\"namespace\":\"com.example.events\",\"fields\":["
-                + String.join(",", fields) + "]}";
+        return "{\"type\":\"record\",\"name\":\"" + name(subject)
+                + "\",\"namespace\":\"com.example.events\",\"fields\":[" + String.join(",", fields) + "]}";
     }
 
     private static String name(int subject) {

@@ -2,6 +2,7 @@ package io.chronik.bench.cases;
 
 import io.chronik.bench.broker.BrokerProcess;
 import io.chronik.bench.broker.Recipe;
+import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.RegistryCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import io.chronik.bench.load.Measured;
 
 /// The cases of the schema registry. Each run gets a new node, with the registry on a port of its own.
 public final class RegistryCases {

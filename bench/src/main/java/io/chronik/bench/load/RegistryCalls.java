@@ -51,8 +51,8 @@ public record RegistryCalls(String address) {
     }
 
     private HttpURLConnection open(String path) throws IOException {
-        var connection =
-                (HttpURLConnection) URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
+        var connection = (HttpURLConnection)
+                URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
         connection.setReadTimeout(TIMEOUT_MS);
         connection.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json");
         return connection;
