@@ -53,7 +53,8 @@ public final class RegistryFeature implements Feature {
 
     private volatile @Nullable Lazy<NodeRegistry> registry;
     private volatile @Nullable ServingContext serving;
-    private final SchemaValidation validation = new SchemaValidation(() -> requireNonNull(registry).get().view());
+    private final SchemaValidation validation =
+            new SchemaValidation(() -> requireNonNull(registry).get().view());
 
     @Override
     public String name() {

@@ -41,15 +41,15 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.api.OffsetAuthorization",
                             "io.chronik.groups.api.GroupChanges",
                             "io.chronik.registry.RegistryFeature",
-"io.chronik.registry.validation.SchemaValidation",
+                            "io.chronik.registry.validation.SchemaValidation",
                             "io.chronik.transactions.TransactionsFeature",
                             "io.chronik.transactions.api.TransactionAuthorization",
                             "io.chronik.transactions.api.TransactionChanges",
                             // The JVM loads, without linking them, the types that the lambdas of a feature return.
                             "io.chronik.groups.api.GroupApis",
                             "io.chronik.registry.service.NodeRegistry",
-"io.chronik.registry.store.RegistryView",
-"io.chronik.registry.validation.ValidationWorkers",
+                            "io.chronik.registry.store.RegistryView",
+                            "io.chronik.registry.validation.ValidationWorkers",
                             "io.chronik.transactions.api.TransactionApis",
                             "io.chronik.transactions.TransactionMetrics",
                             "io.chronik.transactions.coordinator.TransactionMeter");

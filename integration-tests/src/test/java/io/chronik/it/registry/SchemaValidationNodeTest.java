@@ -111,18 +111,25 @@ class SchemaValidationNodeTest {
         create("trial", Map.of(VALUES, "id", "chronik.schema.validation.action", "log"));
 
         try (KafkaProducer<byte[], byte[]> producer = Clients.byteProducer(node)) {
-            assertThat(get(producer.send(new ProducerRecord<>("trial", NOT_AVRO))).offset()).isZero();
+            assertThat(get(producer.send(new ProducerRecord<>("trial", NOT_AVRO)))
+                            .offset())
+                    .isZero();
             set("trial", "chronik.schema.validation.action", "reject");
             assertThatThrownBy(() -> get(producer.send(new ProducerRecord<>("trial", value(999, 1)))))
                     .isInstanceOf(InvalidRecordException.class);
         }
 
-        assertThat(RegistryHttp.at(node.httpAddress()).with("Content-Type", "text/plain").get("/metrics").body())
+        assertThat(RegistryHttp.at(node.httpAddress())
+                        .with("Content-Type", "text/plain")
+                        .get("/metrics")
+                        .body())
                 .contains(
                         "chronik_schema_validation_records_total{topic=\"trial\"} 2.0",
                         "chronik_schema_validation_failures_total{reason=\"no_schema_id\",topic=\"trial\"} 1.0",
                         "chronik_schema_validation_failures_total{reason=\"unknown_schema\",topic=\"trial\"} 1.0");
-        assertThat(node.log()).contains("records failed schema validation").doesNotContain("secret");
+        assertThat(String.join("\n", node.logLines()))
+                .contains("records failed schema validation")
+                .doesNotContain("secret");
     }
 
     @Test

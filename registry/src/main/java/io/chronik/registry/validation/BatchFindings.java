@@ -2,9 +2,9 @@ package io.chronik.registry.validation;
 
 import io.chronik.log.batch.AppendResult.RecordError;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.EnumMap;
 
 /// The violations in one batch: the number of records for each reason, and the messages of the first records.
 final class BatchFindings {

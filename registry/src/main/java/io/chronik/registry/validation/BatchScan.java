@@ -41,7 +41,8 @@ final class BatchScan {
         this.keys = new Requirement(topic, "key", config.key(), config.context());
         this.values = new Requirement(topic, "value", config.value(), config.context());
         this.parsedSchemas = parsedSchemas;
-        boolean payloads = config.key().level() == Level.PAYLOAD || config.value().level() == Level.PAYLOAD;
+        boolean payloads =
+                config.key().level() == Level.PAYLOAD || config.value().level() == Level.PAYLOAD;
         this.keptBytes = payloads ? MAX_FIELD_BYTES : ID_BYTES;
     }
 

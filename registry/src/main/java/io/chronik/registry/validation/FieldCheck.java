@@ -118,7 +118,9 @@ final class FieldCheck {
 
     /// An alias can lead to another context, which has ids of its own.
     private String contextOfIds() {
-        return required.rule.strategy() == Strategy.TOPIC ? subject(required.topicSubject()).context() : required.context;
+        return required.rule.strategy() == Strategy.TOPIC
+                ? subject(required.topicSubject()).context()
+                : required.context;
     }
 
     private SubjectName subject(String name) {

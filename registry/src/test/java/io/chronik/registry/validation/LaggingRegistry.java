@@ -29,8 +29,8 @@ final class LaggingRegistry implements RegistryView {
                 .put("schemaType", type.name())
                 .put("schema", schema)
                 .toString();
-        String response = call(RegistryRequest.of("POST", "subjects", subject, "versions")
-                .withBody(body));
+        String response =
+                call(RegistryRequest.of("POST", "subjects", subject, "versions").withBody(body));
         return Integer.parseInt(response.replaceAll("(?s).*?\"id\":(\\d+).*", "$1"));
     }
 
