@@ -39,9 +39,7 @@ record Exchange(
 
     /// Whose config or mode the path names: a subject's, a context's, or the global one.
     SubjectName scope() {
-        String context =
-                call.variables().containsKey("context") ? Routes.contextName(variable("context")) : call.context();
-        SubjectName scope = SubjectName.parse(variable("subject"), context);
+        SubjectName scope = SubjectName.parse(variable("subject"), call.context());
         return scope.equals(GLOBAL_CONTEXT) ? SubjectName.GLOBAL : scope;
     }
 

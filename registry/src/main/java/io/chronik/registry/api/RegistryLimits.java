@@ -11,6 +11,9 @@ public final class RegistryLimits {
     /// A request's body. It leaves room for the largest schema with every quote and line break escaped.
     public static final int MAX_BODY_CHARS = 4 * 1024 * 1024;
 
+    /// The names, values and brackets in a request's body, each of which takes heap when it is parsed.
+    public static final int MAX_BODY_TOKENS = 100_000;
+
     /// A subject with its context, a reference's name, or a compatibility group, in UTF-8.
     public static final int MAX_NAME_BYTES = 1024;
 

@@ -1,7 +1,9 @@
 package io.chronik.registry.api;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,7 +20,7 @@ import java.util.stream.Collectors;
 /// @param invalid the error for a field of the wrong type
 record RequestBody(JsonNode json, ErrorCode invalid) {
     private static final ObjectMapper MAPPER =
-            new ObjectMapper(JsonFactories.create()).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+            new ObjectMapper(boundedFactory()).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -92,9 +94,17 @@ record RequestBody(JsonNode json, ErrorCode invalid) {
         }
     }
 
+    private static JsonFactory boundedFactory() {
+        JsonFactory factory = JsonFactories.create();
+        return factory.setStreamReadConstraints(factory.streamReadConstraints().rebuild().maxTokenCount(RegistryLimits.MAX_BODY_TOKENS).build());
+    }
+
     private static JsonNode read(String body) {
         try {
             return MAPPER.readTree(body);
+        } catch (StreamConstraintsException e) {
+            throw ErrorCode.BAD_REQUEST.because("The request's body is nested too deeply, or has too long a name or"
+                    + " number, or more than " + RegistryLimits.MAX_BODY_TOKENS + " JSON tokens.");
         } catch (JsonProcessingException e) {
             JsonLocation at = e.getLocation();
             String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();

@@ -25,7 +25,9 @@ public final class Routes {
 
     private record Template(Route route, List<String> segments) {}
 
+    /// The routes that can follow a context prefix.
     private static final List<Template> TEMPLATES = Stream.of(Route.values())
+            .filter(route -> route != Route.DELETE_CONTEXT)
             .map(route -> new Template(route, List.of(route.pattern().split("/"))))
             .toList();
 
@@ -67,7 +69,7 @@ public final class Routes {
     }
 
     /// A context's name with its leading dot, which a path may leave out.
-    static String contextName(String segment) {
+    private static String contextName(String segment) {
         if (SubjectName.isQualified(segment)) return SubjectName.parse(segment).context();
         return segment.startsWith(".") ? segment : "." + segment;
     }

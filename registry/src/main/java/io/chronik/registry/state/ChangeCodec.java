@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```text
 /// key                                   value, after its format int8 = 1; a tombstone removes the key
-/// 1 | context | id int32                guid | fingerprint | type | text | count int32 | reference... | metadata |
-/// ruleSet
+/// 1 | context | id int32                guid | fingerprint | type | text | references | metadata | ruleSet
 /// 2 | context | subject | number int32  id int32 | guid | timestampMs int64 | deleted int8
 /// 3 | context | subject                 count int32 | (config key | value)...
 /// 4 | context | subject                 mode
 /// 5 | context                           last id int32
 ///
-/// reference: name | subject | version int32
+/// references: count int32 | (name | subject | version int32)...
 /// ```
 ///
 /// Numbers are big-endian, and a GUID has 16 bytes. Everything else is a string: a length int32, then UTF-8. A key has
