@@ -10,6 +10,7 @@ import io.chronik.registry.state.SubjectName;
 import io.chronik.registry.state.Version;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -46,7 +47,7 @@ final class Registration {
             throw ErrorCode.NOT_PERMITTED.because("Subject '" + subject + "' is not in import mode, so the registry"
                     + " assigns the id. Leave out the id, or set the mode to IMPORT.");
         }
-        return addVersion(exchange, candidate, requestedNumber);
+        return addVersion(exchange, candidate, requestedNumber > 0 ? requestedNumber : numberInMetadata(request));
     }
 
     /// Soft-deleted versions keep their numbers.
@@ -68,6 +69,13 @@ final class Registration {
             throw ErrorCode.NOT_PERMITTED.because("Subject '" + exchange.subject() + "' has reached the limit of "
                     + RegistryLimits.MAX_VERSIONS + " versions. Delete some permanently.");
         }
+    }
+
+    private static int numberInMetadata(SchemaRequest request) {
+        Map<String, String> properties =
+                SchemaMetadata.properties(request.content().metadata());
+        return Exchange.integer(properties.getOrDefault(SchemaMetadata.VERSION_PROPERTY, ""))
+                .orElse(0);
     }
 
     private static Decision addVersion(Exchange exchange, Candidate candidate, int requestedNumber) {

@@ -96,7 +96,10 @@ record RequestBody(JsonNode json, ErrorCode invalid) {
 
     private static JsonFactory boundedFactory() {
         JsonFactory factory = JsonFactories.create();
-        return factory.setStreamReadConstraints(factory.streamReadConstraints().rebuild().maxTokenCount(RegistryLimits.MAX_BODY_TOKENS).build());
+        return factory.setStreamReadConstraints(factory.streamReadConstraints()
+                .rebuild()
+                .maxTokenCount(RegistryLimits.MAX_BODY_TOKENS)
+                .build());
     }
 
     private static JsonNode read(String body) {

@@ -9,7 +9,7 @@ import java.util.Map;
 /// A schema's `metadata`: `tags` for each field path, `properties`, and the names of the `sensitive` properties.
 public final class SchemaMetadata {
     /// The property that, where a schema has it, holds the number of the schema's version.
-    private static final String VERSION_PROPERTY = "confluent:version";
+    public static final String VERSION_PROPERTY = "confluent:version";
 
     private SchemaMetadata() {}
 

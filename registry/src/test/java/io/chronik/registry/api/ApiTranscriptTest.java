@@ -34,7 +34,21 @@ class ApiTranscriptTest {
     private final Map<String, String> variables = new HashMap<>();
 
     @ParameterizedTest
-    @ValueSource(strings = {"registration", "normalization", "compatibility", "config", "deletion", "references", "modes", "import", "contexts", "contracts", "permissions", "bad-requests"})
+    @ValueSource(
+            strings = {
+                "registration",
+                "normalization",
+                "compatibility",
+                "config",
+                "deletion",
+                "references",
+                "modes",
+                "import",
+                "contexts",
+                "contracts",
+                "permissions",
+                "bad-requests"
+            })
     void responsesMatchTheTranscript(String name) throws IOException {
         run("schemas.txt");
         run(name + ".txt");
@@ -47,10 +61,15 @@ class ApiTranscriptTest {
             if (line.isBlank() || line.startsWith("#")) continue;
             String[] words = line.split(" ", 3);
             switch (words[0]) {
-                case "let" -> variables.put(words[1], JsonNodeFactory.instance.textNode(words[2]).toString());
-                case "allow" -> registry.allowOnly(Set.of(line.substring("allow ".length()).split(", ")));
+                case "let" ->
+                    variables.put(
+                            words[1],
+                            JsonNodeFactory.instance.textNode(words[2]).toString());
+                case "allow" ->
+                    registry.allowOnly(Set.of(line.substring("allow ".length()).split(", ")));
                 default -> {
-                    RegistryResponse response = registry.send(words[0], words[1], words.length > 2 ? expand(words[2]) : "");
+                    RegistryResponse response =
+                            registry.send(words[0], words[1], words.length > 2 ? expand(words[2]) : "");
                     String actual = (response.status() + " " + response.body()).strip();
                     String expected = expand(lines.get(++i).strip());
                     assertThat(pattern(expected).matcher(actual).matches())
@@ -63,12 +82,14 @@ class ApiTranscriptTest {
 
     private String expand(String text) {
         return VARIABLE.matcher(text)
-                .replaceAll(match -> Matcher.quoteReplacement(Objects.requireNonNull(variables.get(match.group(1)), match.group())));
+                .replaceAll(match ->
+                        Matcher.quoteReplacement(Objects.requireNonNull(variables.get(match.group(1)), match.group())));
     }
 
     private static Pattern pattern(String expected) {
         return Pattern.compile(
-                Stream.of(expected.split("\\.\\.\\.", -1)).map(Pattern::quote).collect(Collectors.joining(".*")), Pattern.DOTALL);
+                Stream.of(expected.split("\\.\\.\\.", -1)).map(Pattern::quote).collect(Collectors.joining(".*")),
+                Pattern.DOTALL);
     }
 
     private static List<String> read(String file) throws IOException {

@@ -99,7 +99,10 @@ final class InMemoryRegistry {
 
     private static RegistryRequest request(String method, String target) {
         String[] parts = target.split("\\?", 2);
-        List<String> path = Stream.of(parts[0].split("/", -1)).skip(1).map(InMemoryRegistry::decode).toList();
+        List<String> path = Stream.of(parts[0].split("/", -1))
+                .skip(1)
+                .map(InMemoryRegistry::decode)
+                .toList();
         RegistryRequest request = new RegistryRequest(method, path, Map.of(), "");
         for (String parameter : parts.length > 1 ? parts[1].split("&", -1) : new String[0]) {
             String[] pair = parameter.split("=", 2);

@@ -26,7 +26,8 @@ class RegistryApiTest {
         registry.allowOnly(Set.of());
         for (Route route : Routes.all()) {
             boolean isChecked = route.scope() == Route.Scope.SUBJECT || route.scope() == Route.Scope.GLOBAL;
-            int status = registry.send(route.method(), route.pattern().replaceAll("\\{\\w+}", "1"), "{}").status();
+            int status = registry.send(route.method(), route.pattern().replaceAll("\\{\\w+}", "1"), "{}")
+                    .status();
             assertThat(status == 403).as("%s is denied", route).isEqualTo(isChecked);
         }
     }
@@ -34,9 +35,11 @@ class RegistryApiTest {
     @Test
     void everyRouteIsFoundByItsPatternAndDescribesItsParameters() {
         for (Route route : Routes.all()) {
-            RegistryRequest request = RegistryRequest.of(route.method(), route.pattern().substring(1).split("/"));
+            RegistryRequest request = RegistryRequest.of(
+                    route.method(), route.pattern().substring(1).split("/"));
             assertThat(Routes.match(request).map(RegistryCall::route)).contains(route);
-            assertThat(route.parameters()).allSatisfy(parameter -> assertThat(parameter.description()).isNotBlank());
+            assertThat(route.parameters())
+                    .allSatisfy(parameter -> assertThat(parameter.description()).isNotBlank());
         }
     }
 
@@ -44,17 +47,27 @@ class RegistryApiTest {
     void aWriteThatChangesNothingHasNoRecords() {
         // Given
         List<List<String>> writes = List.of(
-                List.of("POST", "/subjects/a/versions", InMemoryRegistry.body(STRING).toString()),
+                List.of(
+                        "POST",
+                        "/subjects/a/versions",
+                        InMemoryRegistry.body(STRING).toString()),
                 List.of("PUT", "/config/a", "{\"compatibility\":\"NONE\"}"),
                 List.of("PUT", "/mode/b", "{\"mode\":\"IMPORT\"}"),
-                List.of("POST", "/subjects/b/versions", InMemoryRegistry.body("\"int\"").put("id", 9).toString()));
+                List.of(
+                        "POST",
+                        "/subjects/b/versions",
+                        InMemoryRegistry.body("\"int\"").put("id", 9).toString()));
         writes.forEach(write -> registry.send(write.get(0), write.get(1), write.get(2)));
 
         // When
-        List<Decision> repeated = writes.stream().map(write -> registry.decide(write.get(0), write.get(1), write.get(2))).toList();
+        List<Decision> repeated = writes.stream()
+                .map(write -> registry.decide(write.get(0), write.get(1), write.get(2)))
+                .toList();
 
         // Then
-        assertThat(repeated).allMatch(decision -> decision.response().isOk() && decision.records().isEmpty());
+        assertThat(repeated)
+                .allMatch(decision ->
+                        decision.response().isOk() && decision.records().isEmpty());
     }
 
     @Test
@@ -68,7 +81,10 @@ class RegistryApiTest {
                 },
                 CompatibilityLevel.BACKWARD);
         counting.register("a", InMemoryRegistry.body("\"int\""));
-        counting.decide("POST", "/subjects/a/versions", InMemoryRegistry.body("\"long\"").toString());
+        counting.decide(
+                "POST",
+                "/subjects/a/versions",
+                InMemoryRegistry.body("\"long\"").toString());
         counting.register("b", InMemoryRegistry.body(STRING));
         parsed.clear();
 
@@ -108,7 +124,10 @@ class RegistryApiTest {
     void requestsPastALimitAreRejectedWithTheLimit() {
         String hugeSchema = " ".repeat(SchemaLimits.MAX_SCHEMA_BYTES) + STRING;
         ObjectNode hugeMetadata = InMemoryRegistry.body(STRING);
-        hugeMetadata.putObject("metadata").putObject("properties").put("a", "x".repeat(RegistryLimits.MAX_CONTRACT_BYTES));
+        hugeMetadata
+                .putObject("metadata")
+                .putObject("properties")
+                .put("a", "x".repeat(RegistryLimits.MAX_CONTRACT_BYTES));
 
         assertRejected(registry.register("a", InMemoryRegistry.body(hugeSchema)), 42209, "limit is 1048576");
         assertRejected(registry.register("a", hugeMetadata), 42209, "limit is 131072");
@@ -155,7 +174,11 @@ class RegistryApiTest {
     private static ObjectNode link(int index) {
         ObjectNode body = InMemoryRegistry.body("{\"type\":\"fixed\",\"name\":\"F" + index + "\",\"size\":1}");
         if (index > 0) {
-            body.putArray("references").addObject().put("name", "F" + (index - 1)).put("subject", "s" + (index - 1)).put("version", 1);
+            body.putArray("references")
+                    .addObject()
+                    .put("name", "F" + (index - 1))
+                    .put("subject", "s" + (index - 1))
+                    .put("version", 1);
         }
         return body;
     }

@@ -53,7 +53,9 @@ class RegistryModelTest {
             sendRandomRequest(random);
             assertEveryVersionResolves(registry.state());
         }
-        assertThat(issued.size()).as("ids, of which some were deleted").isGreaterThan(registry.state().schemaCount());
+        assertThat(issued.size())
+                .as("ids, of which some were deleted")
+                .isGreaterThan(registry.state().schemaCount());
     }
 
     @ParameterizedTest
@@ -75,7 +77,8 @@ class RegistryModelTest {
             // Then
             assertThat(loaded).isEqualTo(registry.state());
             assertThat(followed).isEqualTo(registry.state());
-            for (SchemaId id : issued.keySet()) assertThat(loaded.lastId(id.context())).isGreaterThanOrEqualTo(id.id());
+            for (SchemaId id : issued.keySet())
+                assertThat(loaded.lastId(id.context())).isGreaterThanOrEqualTo(id.id());
         }
     }
 
@@ -99,7 +102,10 @@ class RegistryModelTest {
 
             // Then
             for (RegistryRequest read : reads) {
-                assertThat(api.handle(read, state, Permissions.ALL, 0).response().status()).isIn(200, 403, 404, 422);
+                assertThat(api.handle(read, state, Permissions.ALL, 0)
+                                .response()
+                                .status())
+                        .isIn(200, 403, 404, 422);
             }
         }
     }
@@ -114,7 +120,8 @@ class RegistryModelTest {
                 registry.send("DELETE", "/subjects/" + subject, "");
                 registry.send("DELETE", "/subjects/" + subject + "?permanent=true", "");
             }
-            case 3 -> registry.send("PUT", "/mode/" + subject + "?force=true", "{\"mode\":\"" + pick(MODES, random) + "\"}");
+            case 3 ->
+                registry.send("PUT", "/mode/" + subject + "?force=true", "{\"mode\":\"" + pick(MODES, random) + "\"}");
             case 4 -> registry.send("PUT", "/config/" + subject, "{\"normalize\":" + random.nextBoolean() + "}");
             case 5 -> registry.send("DELETE", "/config/" + subject, "");
             default -> register(SubjectName.parse(subject), random);
@@ -125,7 +132,11 @@ class RegistryModelTest {
         int variant = random.nextInt(12);
         ObjectNode body = InMemoryRegistry.body("{\"type\": \"fixed\", \"name\": \"F" + variant + "\", \"size\": 1}");
         if (random.nextInt(5) == 0) {
-            body.putArray("references").addObject().put("name", "R" + variant).put("subject", pick(SUBJECTS, random)).put("version", 1);
+            body.putArray("references")
+                    .addObject()
+                    .put("name", "R" + variant)
+                    .put("subject", pick(SUBJECTS, random))
+                    .put("version", 1);
         }
         if (registry.state().effectiveMode(subject) == Mode.IMPORT) {
             SchemaId id = new SchemaId(subject.context(), 1 + random.nextInt(60));
@@ -143,29 +154,38 @@ class RegistryModelTest {
         String earlier = issued.put(id, guid);
         if (earlier != null) {
             assertThat(guid).as("the schema with %s", id).isEqualTo(earlier);
-            assertThat(before.schema(id.context(), id.id())).as("%s, which was issued before", id).isNotNull();
+            assertThat(before.schema(id.context(), id.id()))
+                    .as("%s, which was issued before", id)
+                    .isNotNull();
         }
         before.subject(subject)
                 .version(json.path("version").asInt())
-                .ifPresent(existing -> assertThat(existing.id()).as("the id of a version that existed").isEqualTo(id.id()));
+                .ifPresent(existing -> assertThat(existing.id())
+                        .as("the id of a version that existed")
+                        .isEqualTo(id.id()));
     }
 
     private static void assertEveryVersionResolves(RegistryState state) throws InvalidSchemaException {
         Set<SchemaId> used = new HashSet<>();
         for (Map.Entry<SubjectName, Subject> entry : state.subjects().toList()) {
             for (Version version : entry.getValue().versions()) {
-                Schema schema = state.schemaOf(new SubjectVersion(entry.getKey(), version.number())).orElseThrow();
-                assertThat(state.source(schema).dependencies().size()).isGreaterThanOrEqualTo(schema.content().references().size());
+                Schema schema = state.schemaOf(new SubjectVersion(entry.getKey(), version.number()))
+                        .orElseThrow();
+                assertThat(state.source(schema).dependencies().size())
+                        .isGreaterThanOrEqualTo(schema.content().references().size());
                 used.add(schema.key());
             }
         }
-        assertThat(state.schemaCount()).as("schemas, which exist only while a version has them").isEqualTo(used.size());
+        assertThat(state.schemaCount())
+                .as("schemas, which exist only while a version has them")
+                .isEqualTo(used.size());
     }
 
     /// Drops a random part of the records that a later one replaces, and of the tombstones with nothing before them.
     private static List<LogRecord> compact(List<LogRecord> log, Random random, boolean dropTombstones) {
         Map<ByteBuffer, Integer> lastIndex = new HashMap<>();
-        for (int i = 0; i < log.size(); i++) lastIndex.put(ByteBuffer.wrap(log.get(i).key()), i);
+        for (int i = 0; i < log.size(); i++)
+            lastIndex.put(ByteBuffer.wrap(log.get(i).key()), i);
         double share = random.nextBoolean() ? 1 : random.nextDouble();
         Set<ByteBuffer> keptKeys = new HashSet<>();
         List<LogRecord> kept = new ArrayList<>();

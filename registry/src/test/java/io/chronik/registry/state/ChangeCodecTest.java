@@ -38,11 +38,16 @@ class ChangeCodecTest {
     void storedRecordsKeepTheirMeaningAndTheirBytes() throws IOException {
         List<String> stored;
         try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("records.txt"))) {
-            stored = new String(in.readAllBytes(), UTF_8).lines().filter(line -> !line.startsWith("#")).toList();
+            stored = new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
         }
 
-        assertThat(stored.stream().map(line -> ChangeCodec.decode(fromHex(line)))).isEqualTo(SAMPLES);
-        assertThat(SAMPLES.stream().map(change -> toHex(ChangeCodec.encode(change)))).isEqualTo(stored);
+        assertThat(stored.stream().map(line -> ChangeCodec.decode(fromHex(line))))
+                .isEqualTo(SAMPLES);
+        assertThat(SAMPLES.stream().map(change -> toHex(ChangeCodec.encode(change))))
+                .isEqualTo(stored);
     }
 
     @Test
@@ -50,7 +55,8 @@ class ChangeCodecTest {
         for (Change change : SAMPLES) {
             LogRecord record = ChangeCodec.encode(change);
             for (int length = 0; length <= record.key().length + 1; length++) {
-                if (length != record.key().length) assertUnreadable(Arrays.copyOf(record.key(), length), record.value());
+                if (length != record.key().length)
+                    assertUnreadable(Arrays.copyOf(record.key(), length), record.value());
             }
             byte[] value = record.value();
             for (int length = 0; value != null && length <= value.length + 1; length++) {
@@ -92,7 +98,9 @@ class ChangeCodecTest {
                 new Change.SetSchema(id, null),
                 new Change.SetVersion(SUBJECT, 7, new Version(7, 258, GUID, 1_800_000_000_000L, true)),
                 new Change.SetVersion(SUBJECT, 7, null),
-                new Change.SetConfig(SubjectName.GLOBAL, new Config(Stream.of(ConfigKey.values()).collect(Collectors.toMap(key -> key, key -> "v")))),
+                new Change.SetConfig(
+                        SubjectName.GLOBAL,
+                        new Config(Stream.of(ConfigKey.values()).collect(Collectors.toMap(key -> key, key -> "v")))),
                 new Change.SetConfig(SUBJECT, Config.EMPTY),
                 new Change.SetMode(SUBJECT, null)));
         for (Mode mode : Mode.values()) changes.add(new Change.SetMode(SubjectName.GLOBAL, mode));
@@ -100,7 +108,8 @@ class ChangeCodecTest {
     }
 
     private static void assertUnreadable(byte[] key, byte @Nullable [] value) {
-        assertThatThrownBy(() -> ChangeCodec.decode(new LogRecord(key, value))).isInstanceOf(UnreadableRecordException.class);
+        assertThatThrownBy(() -> ChangeCodec.decode(new LogRecord(key, value)))
+                .isInstanceOf(UnreadableRecordException.class);
     }
 
     private static LogRecord fromHex(String line) {

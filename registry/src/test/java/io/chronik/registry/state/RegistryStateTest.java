@@ -34,12 +34,13 @@ class RegistryStateTest {
         RegistryState before = RegistryState.EMPTY.apply(registration("orders", 1));
 
         // When
-        RegistryState after = before.apply(records(
-                new Change.SetVersion(ORDERS, 1, null), new Change.SetSchema(new SchemaId(".", 1), null)));
+        RegistryState after = before.apply(
+                records(new Change.SetVersion(ORDERS, 1, null), new Change.SetSchema(new SchemaId(".", 1), null)));
 
         // Then
         assertThat(before.subject(ORDERS).hasId(1)).isTrue();
-        assertThat(List.of(before.subjectCount(), before.versionCount(), before.schemaCount())).containsOnly(1);
+        assertThat(List.of(before.subjectCount(), before.versionCount(), before.schemaCount()))
+                .containsOnly(1);
         assertThat(after).isEqualTo(RegistryState.EMPTY);
     }
 
@@ -55,12 +56,15 @@ class RegistryStateTest {
         SchemaSource source = state.source(".", content("top", "left", "right", "base"));
 
         // Then
-        assertThat(source.dependencies()).extracting(SchemaSource.Dependency::text).containsExactly("base", "left", "right");
+        assertThat(source.dependencies())
+                .extracting(SchemaSource.Dependency::text)
+                .containsExactly("base", "left", "right");
     }
 
     @Test
     void aCycleInStoredReferencesEnds() throws InvalidSchemaException {
-        RegistryState state = RegistryState.EMPTY.apply(registration("a", 1, "b")).apply(registration("b", 2, "a"));
+        RegistryState state =
+                RegistryState.EMPTY.apply(registration("a", 1, "b")).apply(registration("b", 2, "a"));
 
         assertThat(state.source(".", content("top", "a")).dependencies()).hasSize(2);
     }
@@ -76,7 +80,13 @@ class RegistryStateTest {
 
     private static SchemaContent content(String text, String... references) {
         return new SchemaContent(
-                SchemaType.AVRO, text, Stream.of(references).map(name -> new SchemaReference(name, name, 1)).toList(), "", "");
+                SchemaType.AVRO,
+                text,
+                Stream.of(references)
+                        .map(name -> new SchemaReference(name, name, 1))
+                        .toList(),
+                "",
+                "");
     }
 
     private static RegistryState state(Change... changes) {
