@@ -7,6 +7,7 @@ import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaSource.Dependency;
 import io.chronik.schemas.Strictness;
 import io.chronik.schemas.avro.AvroSchemas;
+import io.chronik.schemas.json.JsonSchemas;
 import io.chronik.schemas.protobuf.ProtobufSchemas;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,15 +24,9 @@ public final class SchemaParser {
         SchemaSource checked = check(source);
         return switch (checked.type()) {
             case AVRO -> AvroSchemas.parse(checked, strictness);
-
             case PROTOBUF -> ProtobufSchemas.parse(checked, strictness);
-
-            case JSON -> unsupported(checked);
+            case JSON -> JsonSchemas.parse(checked, strictness);
         };
-    }
-
-    private static ParsedSchema unsupported(SchemaSource source) throws InvalidSchemaException {
-        throw new InvalidSchemaException("schemas of type " + source.type() + " are not supported");
     }
 
     private static SchemaSource check(SchemaSource source) throws InvalidSchemaException {

@@ -1,0 +1,48 @@
+package io.chronik.schemas.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.InvalidSchemaException;
+import io.chronik.schemas.ParsedSchema;
+import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.Strictness;
+import io.chronik.schemas.json.JsonTreeReader.DuplicateNames;
+import io.chronik.schemas.json.JsonTreeReader.MalformedJsonException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Parses JSON Schemas.
+public final class JsonSchemas {
+    private JsonSchemas() {}
+
+    /// A schema without a known `$schema` is read as draft 7. [Strictness#LENIENT] skips the meta-schema, and
+    /// accepts duplicate names, invalid patterns, and `$ref`s without a target; a payload that reaches one of the
+    /// last two is rejected.
+    public static ParsedSchema parse(SchemaSource source, Strictness strictness) throws InvalidSchemaException {
+        boolean strict = strictness == Strictness.STRICT;
+        JsonNode document = read("", source.text(), strict ? DuplicateNames.REJECT : DuplicateNames.KEEP_LAST);
+        if (strict) MetaSchemas.check(document, source.text().length());
+        Map<String, JsonNode> references = new LinkedHashMap<>();
+        for (SchemaSource.Dependency dependency : source.dependencies()) {
+            String prefix = "reference " + JsonText.quoted(dependency.name()) + ": ";
+            references.put(dependency.name(), read(prefix, dependency.text(), DuplicateNames.KEEP_LAST));
+        }
+        return new ParsedJsonSchema(
+                JsonText.compact(source.text()),
+                document.path("title").textValue(),
+                SchemaLinker.link(document, references, strictness));
+    }
+
+    private static JsonNode read(String errorPrefix, String text, DuplicateNames duplicates)
+            throws InvalidSchemaException {
+        JsonNode document;
+        try {
+            document = JsonTreeReader.read(text, duplicates);
+        } catch (MalformedJsonException malformed) {
+            throw new InvalidSchemaException(errorPrefix + malformed.getMessage());
+        }
+        if (!document.isObject() && !document.isBoolean()) {
+            throw new InvalidSchemaException(errorPrefix + "#: a JSON Schema must be an object, true or false");
+        }
+        return document;
+    }
+}

@@ -1,0 +1,140 @@
+package io.chronik.schemas.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.CompatibilityCheck;
+import io.chronik.schemas.CompatibilityReport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Decides whether a reader schema accepts every value of a writer schema.
+///
+/// It looks for a proof, keyword by keyword, and reports a problem where it finds none. It may therefore reject a
+/// harmless rewrite. It accepts three changes without proof, each with a warning: a newly required property with a
+/// default, `oneOf` branches that may overlap, and, if lenient, a property that is added to an open object.
+final class SchemaComparison {
+    private record Question(Subschema reader, ValueSet written) {}
+
+    private final WorkBudget budget = WorkBudget.forComparing();
+    private final Equivalence equivalence = new Equivalence(budget);
+    private final GraphValidator validator;
+    private final boolean lenient;
+
+    /// A question that is still open has an empty answer here, which ends the recursion of recursive schemas.
+    private final Map<Question, Findings> answers = new HashMap<>();
+    /// The questions that were answered with yes, in order. They may rely on an open question.
+    private final List<Question> accepted = new ArrayList<>();
+
+    private SchemaComparison(GraphValidator validator, boolean lenient) {
+        this.validator = validator;
+        this.lenient = lenient;
+    }
+
+    static CompatibilityReport compare(SchemaGraph reader, SchemaGraph writer, CompatibilityCheck check) {
+        Map<String, SchemaPattern> patterns = new HashMap<>(reader.patterns());
+        patterns.putAll(writer.patterns());
+        var comparison = new SchemaComparison(new GraphValidator(patterns), check.lenient());
+        var findings = new Findings();
+        try {
+            findings.addAll(comparison.check(reader.root(), comparison.valuesOf(writer.root()), Pointer.ROOT));
+        } catch (UndecidableException undecidable) {
+            String fix = "Simplify the schema, or set the subject's compatibility level to NONE for this version";
+            findings.problem(
+                    Pointer.ROOT, "the comparison cannot be finished, because " + undecidable.getMessage(), fix, fix);
+        }
+        return findings.report(check.direction());
+    }
+
+    /// The caller must not change the result.
+    Findings check(Subschema reader, ValueSet written, Pointer at) {
+        budget.spend(20);
+        if (reader.acceptsAnything() || written.isEmpty()) return new Findings();
+        budget.spend(200 + 50L * written.parts().size());
+        var question = new Question(reader, written);
+        Findings known = answers.putIfAbsent(question, new Findings());
+        if (known != null) return known;
+        int acceptedBefore = accepted.size();
+        // A level of the comparison takes twice the stack of a keyword in a validation.
+        budget.enter();
+        budget.enter();
+        Findings findings = answer(reader, written, at);
+        budget.leave();
+        budget.leave();
+        answers.put(question, findings);
+        if (findings.isCompatible()) {
+            accepted.add(question);
+        } else {
+            while (accepted.size() > acceptedBefore) answers.remove(accepted.removeLast());
+        }
+        return findings;
+    }
+
+    ValueSet valuesOf(Subschema schema) {
+        return ValueSet.of(List.of(schema), budget);
+    }
+
+    WorkBudget budget() {
+        return budget;
+    }
+
+    Equivalence equivalence() {
+        return equivalence;
+    }
+
+    GraphValidator validator() {
+        return validator;
+    }
+
+    boolean isLenient() {
+        return lenient;
+    }
+
+    boolean contains(ValueSet values, JsonNode value) {
+        return values.parts().stream().allMatch(part -> validator.accepts(part, value, budget));
+    }
+
+    private Findings answer(Subschema reader, ValueSet written, Pointer at) {
+        for (Subschema part : written.parts()) {
+            if (equivalence.same(reader, part)) return new Findings();
+        }
+        Optional<List<JsonNode>> candidates = written.candidates(budget);
+        if (candidates.isPresent()) return checkEachValue(reader, written, candidates.get(), at);
+        Findings whole = checkKeywords(reader, written, at);
+        Optional<ValueSet.Union> union = written.undecidedUnion();
+        if (whole.isProven() || union.isEmpty()) return whole;
+        var findings = new Findings();
+        for (Subschema branch : union.get().branches()) {
+            findings.addAll(check(reader, written.choosing(union.get(), branch, budget), at));
+        }
+        return findings;
+    }
+
+    private Findings checkEachValue(Subschema reader, ValueSet written, List<JsonNode> candidates, Pointer at) {
+        var findings = new Findings();
+        List<String> lost = candidates.stream()
+                .filter(value -> !validator.accepts(reader, value, budget) && contains(written, value))
+                .map(JsonText::sorted)
+                .toList();
+        if (lost.isEmpty()) return findings;
+        String values = JsonText.excerpt(String.join(", ", lost));
+        findings.problem(
+                at,
+                "the enum or const of {writer} allows " + values + ", which {reader} rejects",
+                "Keep allowing " + values,
+                "Remove " + values + " from the new schema");
+        return findings;
+    }
+
+    private Findings checkKeywords(Subschema reader, ValueSet written, Pointer at) {
+        var findings = new Findings();
+        ScalarRules.checkType(reader, written, at, findings);
+        if (!findings.isCompatible()) return findings;
+        ScalarRules.check(reader, written, at, findings);
+        if (written.kinds().contains(ValueKind.OBJECT)) new ObjectRules(this, reader, written, at, findings).check();
+        if (written.kinds().contains(ValueKind.ARRAY)) new ArrayRules(this, reader, written, at, findings).check();
+        new CombinationRules(this, reader, written, at, findings).check();
+        return findings;
+    }
+}

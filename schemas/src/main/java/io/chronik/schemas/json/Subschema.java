@@ -1,0 +1,143 @@
+package io.chronik.schemas.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// A node in the graph of a linked schema: the keywords that constrain a value, as draft 2020-12 spells them. `$ref`
+/// is an edge like any other, so the graph can have cycles. Equality is identity.
+///
+/// Only [SchemaLinker] and [Assertions] change a node, before the graph is published.
+final class Subschema {
+    /// The keyword that stands for a `$ref` without a target, which only an imported schema can have.
+    static final String UNRESOLVED = "$unresolved";
+
+    static final Subschema ANYTHING = new Subschema(Pointer.ROOT);
+
+    private final Pointer location;
+    private final Set<ValueKind> kinds = EnumSet.allOf(ValueKind.class);
+    private final Map<String, JsonNode> assertions = new TreeMap<>();
+    private final Map<String, Subschema> children = new TreeMap<>();
+    private final Map<String, List<Subschema>> lists = new TreeMap<>();
+    private final Map<String, Map<String, Subschema>> maps = new TreeMap<>();
+    private boolean hasDefault;
+
+    Subschema(Pointer location) {
+        this.location = location;
+    }
+
+    Pointer location() {
+        return location;
+    }
+
+    /// What `type` allows. Empty for the schema `false`.
+    Set<ValueKind> kinds() {
+        return Collections.unmodifiableSet(kinds);
+    }
+
+    boolean hasDefault() {
+        return hasDefault;
+    }
+
+    /// The keywords without subschemas, except `type`. `enum` and `const` are arrays of [JsonText#sorted] texts.
+    Map<String, JsonNode> assertions() {
+        return Collections.unmodifiableMap(assertions);
+    }
+
+    /// The keywords with one subschema, such as `items`.
+    Map<String, Subschema> children() {
+        return Collections.unmodifiableMap(children);
+    }
+
+    /// The keywords with an array of subschemas, such as `oneOf`.
+    Map<String, List<Subschema>> lists() {
+        return Collections.unmodifiableMap(lists);
+    }
+
+    /// The keywords with named subschemas, such as `properties`.
+    Map<String, Map<String, Subschema>> maps() {
+        return Collections.unmodifiableMap(maps);
+    }
+
+    /// A missing node if the keyword is absent.
+    JsonNode assertion(String keyword) {
+        return assertions.getOrDefault(keyword, MissingNode.getInstance());
+    }
+
+    @Nullable
+    Subschema child(String keyword) {
+        return children.get(keyword);
+    }
+
+    Subschema childOrAnything(String keyword) {
+        return children.getOrDefault(keyword, ANYTHING);
+    }
+
+    List<Subschema> list(String keyword) {
+        return lists.getOrDefault(keyword, List.of());
+    }
+
+    Map<String, Subschema> map(String keyword) {
+        return maps.getOrDefault(keyword, Map.of());
+    }
+
+    boolean acceptsAnything() {
+        return kinds.size() == ValueKind.values().length
+                && assertions.isEmpty()
+                && children.isEmpty()
+                && lists.isEmpty()
+                && maps.isEmpty();
+    }
+
+    /// The subschemas that a value must match as well: those of `$ref` and `allOf`.
+    List<Subschema> conjuncts() {
+        List<Subschema> conjuncts = new ArrayList<>(list("allOf"));
+        Subschema target = child("$ref");
+        if (target != null) conjuncts.add(target);
+        return conjuncts;
+    }
+
+    /// All subschemas that apply to the same value as this one, rather than to a property or an item.
+    List<Subschema> inPlace() {
+        List<Subschema> inPlace = conjuncts();
+        inPlace.addAll(list("anyOf"));
+        inPlace.addAll(list("oneOf"));
+        inPlace.addAll(map("dependentSchemas").values());
+        for (String keyword : List.of("not", "if", "then", "else")) {
+            Subschema child = child(keyword);
+            if (child != null) inPlace.add(child);
+        }
+        return inPlace;
+    }
+
+    void restrictTo(Set<ValueKind> allowed) {
+        kinds.retainAll(allowed);
+    }
+
+    void markDefault() {
+        hasDefault = true;
+    }
+
+    void putAssertion(String keyword, JsonNode value) {
+        assertions.put(keyword, value);
+    }
+
+    void putChild(String keyword, Subschema child) {
+        children.put(keyword, child);
+    }
+
+    void addToList(String keyword, Subschema child) {
+        lists.computeIfAbsent(keyword, _ -> new ArrayList<>()).add(child);
+    }
+
+    void addToMap(String keyword, String name, Subschema child) {
+        maps.computeIfAbsent(keyword, _ -> new TreeMap<>()).put(name, child);
+    }
+}
