@@ -72,6 +72,7 @@ final class AvroSchema implements ParsedSchema {
         return codec;
     }
 
+    @Override
     public Optional<String> recordName(List<Integer> messagePath) {
         return TypeNames.isNamed(schema) ? Optional.of(schema.getFullName()) : Optional.empty();
     }

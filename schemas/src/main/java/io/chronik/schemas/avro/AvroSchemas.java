@@ -69,6 +69,8 @@ public final class AvroSchemas {
             } catch (RuntimeException e) {
                 throw new InvalidSchemaException(definition.path() + ": " + reason(e));
             }
+            // Otherwise it would be parsed again with each type around it.
+            definition.hollowOut();
         }
     }
 

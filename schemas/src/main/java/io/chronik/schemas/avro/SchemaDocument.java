@@ -14,7 +14,19 @@ import java.util.Set;
 /// The JSON of one schema, before Avro sees it: its nesting is limited, and the place of each type is known.
 final class SchemaDocument {
     /// A type that is written out, not just named.
-    record Definition(FieldPath path, JsonNode json) {}
+    record Definition(FieldPath path, JsonNode json) {
+        /// Removes all but what makes this a valid type of the same name.
+        void hollowOut() {
+            if (json instanceof ObjectNode type) {
+                type.retain("type", "name", "namespace", "fields", "symbols", "size", "items", "values");
+            }
+            for (JsonNode part : List.of(json, json.path("fields"), json.path("symbols"))) {
+                if (part instanceof ArrayNode list) {
+                    list.removeAll();
+                }
+            }
+        }
+    }
 
     /// A type that is given by its name.
     record Use(FieldPath path, String name, String namespace) {

@@ -36,6 +36,10 @@ import org.junit.jupiter.api.Test;
 class AvroPropertiesTest {
     private static final GenericData DATA = new GenericData().setFastReaderEnabled(false);
 
+    /// Avro's reader compares an array's length with the bytes that are left by the size of the reader's item type, so
+    /// it would reject ints that are read as doubles near the end of a payload.
+    private static final int PADDING_BYTES = 1024;
+
     @Test
     void verdictIsAvrosAndWhatIsAcceptedAsBackwardCompatibleDecodesOldData() throws Exception {
         int rounds = 600 * SCALE;
@@ -194,10 +198,11 @@ class AvroPropertiesTest {
     }
 
     private static Object read(Schema writer, Schema reader, byte[] payload) throws IOException {
-        BinaryDecoder in = DecoderFactory.get().binaryDecoder(payload, null);
+        BinaryDecoder in =
+                DecoderFactory.get().binaryDecoder(Arrays.copyOf(payload, payload.length + PADDING_BYTES), null);
         Object value = new GenericDatumReader<>(writer, reader, DATA).read(null, in);
-        if (!in.isEnd()) {
-            throw new IOException("bytes are left over");
+        if (in.inputStream().available() != PADDING_BYTES) {
+            throw new IOException("the value does not end where the payload does");
         }
         return value;
     }
@@ -211,7 +216,8 @@ class AvroPropertiesTest {
     private static String avroJson(Schema schema, @Nullable Object value) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         write(schema, value, EncoderFactory.get().jsonEncoder(schema, out));
-        return out.toString(StandardCharsets.UTF_8);
+        // Avro writes nothing for a record without fields.
+        return schema.getFields().isEmpty() ? "{}" : out.toString(StandardCharsets.UTF_8);
     }
 
     private static void write(Schema schema, @Nullable Object value, Encoder encoder) throws IOException {

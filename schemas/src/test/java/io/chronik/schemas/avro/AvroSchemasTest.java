@@ -149,7 +149,7 @@ class AvroSchemasTest {
         assertThatThrownBy(() -> parse(text)).hasMessageContaining(message);
 
         ParsedSchema imported = AvroSchemas.parse(SchemaSource.of(SchemaType.AVRO, json(text)), Strictness.LENIENT);
-        String name = ((AvroSchema) imported).recordName(List.of()).orElseThrow();
+        String name = imported.recordName(List.of()).orElseThrow();
         String user = record("User", field("r", "'" + name + "'"));
         assertThat(parse(user, new Dependency(name, json(text))).canonicalText())
                 .isEqualTo(json(user));
