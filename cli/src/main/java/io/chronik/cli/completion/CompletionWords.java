@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 ///   `@subjects` and `@files` stand for names that the script looks up;
 /// - `~name` for an alias of `name`.
 ///
-/// The words `<1>` and `<*>` stand for one positional argument and for any number of them.
+/// The words `<1>`, `<2>` and so on stand for the positional argument at that place, and `<*>` for any number of them.
 final class CompletionWords {
     /// Literal values in a label such as `HOST:PORT|off`.
     private static final String LITERAL = "[a-z0-9_]+";
@@ -58,7 +58,8 @@ final class CompletionWords {
         }
         command.negatedOptionsMap().forEach((name, option) -> lines.add(line(name, ".", option.description())));
         for (PositionalParamSpec argument : command.positionalParameters()) {
-            String word = argument.arity().max() > 1 ? "<*>" : "<1>";
+            String word =
+                    argument.arity().max() > 1 ? "<*>" : "<" + (argument.index().min() + 1) + ">";
             lines.add(line(word, "=" + values(argument), argument.description()));
         }
         visible(command).stream()

@@ -106,7 +106,7 @@ _chronik() {
       [ ${#COMPREPLY[@]} = 0 ] && [ -n "$current" ] || break
     done
     if [ ${#COMPREPLY[@]} = 0 ] && [ "${current:0:1}" != - ]; then
-      if _chronik_find '<*>' || { [ "$given" = 0 ] && _chronik_find '<1>'; }; then
+      if _chronik_find '<*>' || _chronik_find "<$((given + 1))>"; then
         _chronik_values "${what#=}"
       fi
     fi

@@ -96,9 +96,7 @@ function __chronik
         printf '%s\t%s\n' $parts[1] $parts[3]
     end
     if not string match -q -- '-*' $current
-        if set found (__chronik_find '<*>'); or begin
-                test $given = 0; and set found (__chronik_find '<1>')
-            end
+        if set found (__chronik_find '<*>'); or set found (__chronik_find '<'(math $given + 1)'>')
             __chronik_values (string sub -s 2 -- $found[2]) '' $program $connection
         end
     end

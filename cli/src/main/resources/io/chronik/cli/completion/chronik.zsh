@@ -77,7 +77,7 @@ _chronik() {
     _describe -o option switches
   elif (($#verbs)); then
     _describe command verbs
-  elif _chronik_find '<*>' || { ((given == 0)) && _chronik_find '<1>'; }; then
+  elif _chronik_find '<*>' || _chronik_find "<$((given + 1))>"; then
     _chronik_values "${what#=}"
   fi
 }

@@ -97,6 +97,13 @@ class CompletionTest {
     }
 
     @Test
+    void eachPositionalArgumentHasItsOwnValues() {
+        assertThat(CompletionWords.of(Chronik.commandLine()).get("/schema/register"))
+                .anyMatch(line -> line.startsWith("<1>|=@subjects|"))
+                .anyMatch(line -> line.startsWith("<2>|=@files|"));
+    }
+
+    @Test
     void nameIsNeverRunAndMayHaveAColon() throws Exception {
         assertThat(offered("chronik group describe '$", "chronik group describe ", "chronik group describe team:"))
                 .containsExactly("", "billing team:a \\$\\(touch", "a");

@@ -51,6 +51,10 @@ class SeedTest {
                 "{\"topic\":\"a\",\"valeu\":1} | this entry has topic, valeu",
                 "{\"value\":1} | entry 1: topic is missing",
                 "{\"topic\":\"a b\"} | Topic name is invalid",
+                "{\"subject\":\"a\"} | entry 1: a schema needs either",
+                "{\"subject\":\"a\",\"schemaFile\":\"a.avsc\"} | a.avsc: there is no such file",
+                "{\"subject\":\"a\",\"schema\":{\"type\":\"record\"}} | entry 1: invalid schema",
+                "{\"subject\":\"a\",\"shema\":1} | this entry has shema",
                 "topic: a | line 1: invalid JSON",
                 "{\"topic\":\"a\",\"value\":\"x\",\"valueEncoding\":\"hex\"} | value is not valid hex"
             })

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Builds one [ImportPlan].
 final class ImportPlanner {
@@ -44,16 +46,20 @@ final class ImportPlanner {
     }
 
     /// A version that only the target has was either deleted permanently from the source, or registered here. It
-    /// was deleted if the source has a later version of the subject.
+    /// was deleted if the subject was imported before, and the source has a later version of it.
     private List<SchemaVersion> deletedFromSource() {
         List<SchemaVersion> deleted = new ArrayList<>();
         List<String> kept = new ArrayList<>();
+        Set<String> imported = sourceVersions.keySet().stream()
+                .filter(targetVersions::containsKey)
+                .map(VersionKey::subject)
+                .collect(Collectors.toSet());
         for (SchemaVersion version : target.versions()) {
             VersionKey key = VersionKey.of(version);
             if (version.deleted() || sourceVersions.containsKey(key) || conflicts.containsKey(key.subject())) continue;
             VersionKey later = sourceVersions.higherKey(key);
-            if (prune || (later != null && later.subject().equals(key.subject())))
-                deleted.add(version.withDeleted(true));
+            boolean isSuperseded = later != null && later.subject().equals(key.subject());
+            if (prune || (isSuperseded && imported.contains(key.subject()))) deleted.add(version.withDeleted(true));
             else kept.add(version.label());
         }
         if (!kept.isEmpty())

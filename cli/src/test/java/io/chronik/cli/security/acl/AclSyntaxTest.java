@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,25 @@ class AclSyntaxTest {
         """)
     void anInvalidResourceIsExplained(String written, String message) {
         assertThatThrownBy(() -> AclSyntax.target(written)).hasMessageStartingWith(message);
+    }
+
+    @Test
+    void aSubjectIsAClusterResourceWithItsOwnOperations() {
+        AclSyntax.AclResource subject = AclSyntax.target("subject::.eu:orders-value");
+
+        assertThat(subject).isEqualTo(new AclSyntax.AclResource(ResourceType.CLUSTER, "subject::.eu:orders-value"));
+        assertThat(subject.patternType(PatternType.PREFIXED)).isEqualTo(PatternType.PREFIXED);
+        assertThatCode(() -> AclSyntax.requireFit(AclOperation.WRITE, subject)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> AclSyntax.requireFit(AclOperation.CREATE, subject))
+                .hasMessageStartingWith("the operation create does not apply to a subject");
+    }
+
+    @Test
+    void allSubjectsAreTheEmptyPrefixAndMustBeAskedForWithAStar() {
+        assertThat(AclSyntax.target("subject:*").name()).isEqualTo("subject:");
+        assertThat(AclSyntax.target("subject:*").patternType(PatternType.LITERAL))
+                .isEqualTo(PatternType.PREFIXED);
+        assertThatThrownBy(() -> AclSyntax.target("subject:")).hasMessageStartingWith("the subject is empty");
     }
 
     @Test

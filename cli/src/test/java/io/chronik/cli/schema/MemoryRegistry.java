@@ -1,0 +1,25 @@
+package io.chronik.cli.schema;
+
+import io.chronik.admin.schema.RegistryTransport;
+import io.chronik.registry.api.Decision;
+import io.chronik.registry.api.Identity;
+import io.chronik.registry.api.ParsedSchemas;
+import io.chronik.registry.api.Permissions;
+import io.chronik.registry.api.RegistryApi;
+import io.chronik.registry.state.RegistryState;
+import io.chronik.schemas.formats.SchemaParser;
+import io.chronik.schemas.protocol.RegistryRequest;
+import io.chronik.schemas.protocol.RegistryResponse;
+
+/// The real registry's decisions, without a topic.
+final class MemoryRegistry implements RegistryTransport {
+    private final RegistryApi api = new RegistryApi(new ParsedSchemas(SchemaParser::parse), new Identity("test", "1"));
+    private RegistryState state = RegistryState.EMPTY;
+
+    @Override
+    public RegistryResponse send(RegistryRequest request) {
+        Decision decision = api.handle(request, state, Permissions.ALL, 0);
+        state = state.apply(decision.records());
+        return decision.response();
+    }
+}
