@@ -49,7 +49,7 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.api.GroupApis",
                             "io.chronik.registry.service.NodeRegistry",
                             "io.chronik.registry.store.RegistryView",
-                            "io.chronik.registry.validation.ValidationWorkers",
+                            "io.chronik.registry.validation.ValidationThreads",
                             "io.chronik.transactions.api.TransactionApis",
                             "io.chronik.transactions.TransactionMetrics",
                             "io.chronik.transactions.coordinator.TransactionMeter");

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// [RecordBytes], it stays on one thread, which must not read another batch meanwhile.
 public final class RecordReader implements AutoCloseable {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+    private static final int KEPT_HEADER_BYTES = 1024;
 
     private final RecordBytes bytes;
     private final ByteBuffer batch;
-    private final int keptBytes;
     private final List<ByteBuffer> headerNames;
     private final Field key;
     private final Field value;
@@ -37,10 +37,13 @@ public final class RecordReader implements AutoCloseable {
 
     /// A field of the current record.
     public final class Field {
+        private final int keptBytes;
         private ByteBuffer content = bytes.isCompressed() ? EMPTY.duplicate() : batch.duplicate();
         private int sizeBytes = -1;
 
-        private Field() {}
+        private Field(int keptBytes) {
+            this.keptBytes = keptBytes;
+        }
 
         /// Null for a null field or an absent header. The buffer is valid until the next record.
         public @Nullable ByteBuffer bytes() {
@@ -89,13 +92,12 @@ public final class RecordReader implements AutoCloseable {
     private RecordReader(RecordBytes bytes, ByteBuffer batch, int keptBytes, List<ByteBuffer> headerNames) {
         this.bytes = bytes;
         this.batch = batch;
-        this.keptBytes = keptBytes;
         this.headerNames = headerNames;
-        this.key = new Field();
-        this.value = new Field();
-        this.headerName = new Field();
+        this.key = new Field(keptBytes);
+        this.value = new Field(keptBytes);
+        this.headerName = new Field(KEPT_HEADER_BYTES);
         this.headers = new Field[headerNames.size()];
-        for (int i = 0; i < headers.length; i++) headers[i] = new Field();
+        for (int i = 0; i < headers.length; i++) headers[i] = new Field(KEPT_HEADER_BYTES);
     }
 
     /// Whether `records` starts with a complete batch of data records. The log rejects anything else from a client.
@@ -110,7 +112,7 @@ public final class RecordReader implements AutoCloseable {
 
     /// A reader of the [data batch][#isDataBatch] at the position of `batch`.
     ///
-    /// @param keptBytes how much of a compressed field is kept; more than the longest header name
+    /// @param keptBytes how much of a compressed key or value is kept. Of a header, 1 KiB is kept.
     /// @param headerNames the headers to read, in UTF-8
     public static RecordReader over(ByteBuffer batch, Caps caps, int keptBytes, List<ByteBuffer> headerNames)
             throws UnreadableBatchException {

@@ -37,6 +37,10 @@ final class BatchFindings {
         return errors.isEmpty();
     }
 
+    boolean has(FailureReason reason) {
+        return counts.containsKey(reason);
+    }
+
     boolean dependsOnRegistry() {
         return !isEmpty() && counts.keySet().stream().anyMatch(FailureReason::dependsOnRegistry);
     }

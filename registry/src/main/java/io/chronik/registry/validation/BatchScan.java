@@ -23,8 +23,24 @@ final class BatchScan {
     /// Enough for a schema id and the longest message indexes.
     private static final int ID_BYTES = 1024;
 
-    private static final Caps FULL = new Caps(Integer.MAX_VALUE, 256 << 20, 64 << 20);
-    private static final Caps QUICK = new Caps(Integer.MAX_VALUE, 256 << 10, 256 << 10);
+    /// How much decompressed data a scan takes on. A batch that exceeds one effort is tried again with the next.
+    enum Effort {
+        /// On an event loop.
+        QUICK(256 << 10, 256 << 10, ID_BYTES),
+        ORDINARY(16 << 20, 4 << 20, 1 << 20),
+        /// For one batch at a time, which bounds the memory.
+        LARGE(256 << 20, 64 << 20, MAX_FIELD_BYTES);
+
+        private final int batchBytes;
+        private final int snappyBlockBytes;
+        private final int fieldBytes;
+
+        Effort(int batchBytes, int snappyBlockBytes, int fieldBytes) {
+            this.batchBytes = batchBytes;
+            this.snappyBlockBytes = snappyBlockBytes;
+            this.fieldBytes = fieldBytes;
+        }
+    }
 
     private static final List<ByteBuffer> HEADERS = List.of(
             ByteBuffer.wrap(WireFormat.KEY_HEADER.getBytes(UTF_8)),
@@ -35,15 +51,14 @@ final class BatchScan {
     private final Requirement keys;
     private final Requirement values;
     private final ParsedSchemas parsedSchemas;
-    private final int keptBytes;
+    private final boolean readsPayloads;
 
     BatchScan(String topic, SchemaValidationConfig config, ParsedSchemas parsedSchemas) {
         this.keys = new Requirement(topic, "key", config.key(), config.context());
         this.values = new Requirement(topic, "value", config.value(), config.context());
         this.parsedSchemas = parsedSchemas;
-        boolean payloads =
+        this.readsPayloads =
                 config.key().level() == Level.PAYLOAD || config.value().level() == Level.PAYLOAD;
-        this.keptBytes = payloads ? MAX_FIELD_BYTES : ID_BYTES;
     }
 
     /// Whether the batch is certainly valid, as far as an event loop can afford to find out: it parses no schema,
@@ -51,14 +66,12 @@ final class BatchScan {
     boolean passesQuickly(ByteBuffer batch, RegistryState state) {
         return !keys.needsParsedSchema()
                 && !values.needsParsedSchema()
-                && scan(batch, state, QUICK, true).isEmpty();
+                && scan(batch, state, Effort.QUICK).isEmpty();
     }
 
-    BatchFindings scan(ByteBuffer batch, RegistryState state) {
-        return scan(batch, state, FULL, false);
-    }
-
-    private BatchFindings scan(ByteBuffer batch, RegistryState state, Caps caps, boolean stopAtFirst) {
+    BatchFindings scan(ByteBuffer batch, RegistryState state, Effort effort) {
+        Caps caps = new Caps(Integer.MAX_VALUE, effort.batchBytes, effort.snappyBlockBytes);
+        int keptBytes = readsPayloads ? effort.fieldBytes : ID_BYTES;
         FieldCheck key = new FieldCheck(keys, state, parsedSchemas);
         FieldCheck value = new FieldCheck(values, state, parsedSchemas);
         BatchFindings findings = new BatchFindings();
@@ -72,7 +85,7 @@ final class BatchScan {
                 if (violation == null) violation = value.check(reader.value(), reader.header(VALUE_HEADER));
                 if (violation == null) continue;
                 findings.add(index, violation);
-                if (stopAtFirst) break;
+                if (effort == Effort.QUICK) break;
             }
         } catch (UnreadableBatchException unreadable) {
             findings.add(

@@ -24,12 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// A metadata listener runs slightly after a change has been acknowledged, and a batch that follows the change at
 /// once must not escape it. So the settings come from the current image, and the listener only provides a shortcut.
 public final class SchemaValidation implements BatchCheck.Source, ImageListener, AutoCloseable {
-    private static final int MIN_THREADS = 4;
-    private static final int MAX_THREADS = 8;
-
     private final Supplier<RegistryView> registry;
-    private final Lazy<ValidationWorkers> workers = new Lazy<>(() ->
-            new ValidationWorkers(Math.clamp(Runtime.getRuntime().availableProcessors(), MIN_THREADS, MAX_THREADS)));
+    private final Lazy<ValidationThreads> threads = new Lazy<>(() -> ValidationThreads.forThisMachine());
 
     /// As of the last image that the listener has seen.
     private final Set<String> validatedTopics = ConcurrentHashMap.newKeySet();
@@ -61,7 +57,7 @@ public final class SchemaValidation implements BatchCheck.Source, ImageListener,
     private Entry entry(String topic, Map<String, String> configs, @Nullable Entry old) {
         ValidationReport report = old == null ? new ValidationReport(topic) : old.report;
         TopicValidator validator =
-                new TopicValidator(topic, SchemaValidationConfig.of(configs), registry.get(), workers.get(), report);
+                new TopicValidator(topic, SchemaValidationConfig.of(configs), registry.get(), threads.get(), report);
         return new Entry(configs, validator, report);
     }
 
@@ -103,6 +99,6 @@ public final class SchemaValidation implements BatchCheck.Source, ImageListener,
 
     @Override
     public void close() {
-        workers.close();
+        threads.close();
     }
 }

@@ -8,6 +8,7 @@ import io.chronik.log.batch.RecordReader;
 import io.chronik.metadata.config.SchemaValidationConfig;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.store.RegistryView;
+import io.chronik.registry.validation.BatchScan.Effort;
 import io.chronik.server.api.records.BatchCheck;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -15,19 +16,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
-/// Validates the batches of one topic, in up to three attempts:
+/// Validates the batches of one topic. Most need only the first or the second of these attempts:
 ///
 /// 1. On the event loop, if the check is cheap. This can only accept a batch.
 /// 2. On a worker, against this node's state of the registry.
-/// 3. If that state lacks a schema: on a worker again, after the node has caught up with the registry's leader. A
-///    producer may use an id the moment that another node has returned it.
+/// 3. If the batch is very large after decompression: again, on the one worker for such batches.
+/// 4. If the state lacks a schema: again, after the node has caught up with the registry's leader. A producer may
+/// use
+///    an id the moment that another node has returned it.
 final class TopicValidator implements BatchCheck {
     /// Well below the producers' default request timeout, after which they would reconnect.
     private static final long REJECTING_WAIT_MS = 5_000;
 
     /// A topic that only logs must keep working without the registry.
     private static final long LOGGING_WAIT_MS = 500;
+
+    /// Twice the default `max.message.bytes`, which the log checks only afterwards.
+    private static final int ORDINARY_BATCH_BYTES = 2 << 20;
 
     /// Every client retries this error. Kafka returns it too when a produce needs an unavailable coordinator.
     private static final Rejected UNAVAILABLE = new Rejected(
@@ -37,19 +44,19 @@ final class TopicValidator implements BatchCheck {
     private final boolean rejects;
     private final BatchScan scan;
     private final RegistryView registry;
-    private final ValidationWorkers workers;
+    private final ValidationThreads threads;
     private final ValidationReport report;
 
     TopicValidator(
             String topic,
             SchemaValidationConfig config,
             RegistryView registry,
-            ValidationWorkers workers,
+            ValidationThreads threads,
             ValidationReport report) {
         this.rejects = config.rejects();
         this.scan = new BatchScan(topic, config, registry.parsedSchemas());
         this.registry = registry;
-        this.workers = workers;
+        this.threads = threads;
         this.report = report;
     }
 
@@ -60,24 +67,57 @@ final class TopicValidator implements BatchCheck {
             report.onChecked(Math.max(0, BatchHeader.recordCount(batch, batch.position())));
             return completedFuture(Optional.empty());
         }
-        Executor worker = workers.of(connectionId);
-        return completedFuture(batch).thenComposeAsync(_ -> checkFully(batch, worker), worker);
+        Effort effort = batch.remaining() > ORDINARY_BATCH_BYTES ? Effort.LARGE : Effort.ORDINARY;
+        CompletableFuture<Optional<Rejected>> result = new Attempt(batch, connectionId, effort, null).start();
+        return rejects ? result : result.exceptionally(this::acceptDespite);
     }
 
-    private CompletableFuture<Optional<Rejected>> checkFully(ByteBuffer batch, Executor worker) {
-        BatchFindings findings = scan.scan(batch, registry.state());
-        // The log rejects a batch that was corrupted on the way, with an error that makes the producer retry.
-        if (!findings.isEmpty() && !BatchHeader.hasValidCrc(batch, batch.position())) {
-            return completedFuture(Optional.empty());
+    /// One scan of a batch on a worker.
+    private final class Attempt {
+        private final ByteBuffer batch;
+        private final long connectionId;
+        private final Effort effort;
+
+        /// The state after catching up with the leader, once that has been necessary.
+        private final @Nullable RegistryState confirmed;
+
+        Attempt(ByteBuffer batch, long connectionId, Effort effort, @Nullable RegistryState confirmed) {
+            this.batch = batch;
+            this.connectionId = connectionId;
+            this.effort = effort;
+            this.confirmed = confirmed;
         }
-        if (!findings.dependsOnRegistry()) return completedFuture(decide(findings));
-        return registry.catchUp()
-                .copy()
-                .orTimeout(rejects ? REJECTING_WAIT_MS : LOGGING_WAIT_MS, TimeUnit.MILLISECONDS)
-                .handleAsync(
-                        (RegistryState current, Throwable failure) ->
-                                failure == null ? decide(scan.scan(batch, current)) : unavailable(findings.readCount()),
-                        worker);
+
+        CompletableFuture<Optional<Rejected>> start() {
+            Executor worker = (effort == Effort.LARGE ? threads.large() : threads.ordinary()).of(connectionId);
+            return completedFuture(this).thenComposeAsync(Attempt::run, worker);
+        }
+
+        private CompletableFuture<Optional<Rejected>> run() {
+            BatchFindings findings = scan.scan(batch, confirmed == null ? registry.state() : confirmed, effort);
+            // The log rejects a batch that was corrupted on the way, with an error that makes the producer retry.
+            if (!findings.isEmpty() && !BatchHeader.hasValidCrc(batch, batch.position())) {
+                return completedFuture(Optional.empty());
+            }
+            if (effort != Effort.LARGE && findings.has(FailureReason.UNREADABLE_BATCH)) {
+                return new Attempt(batch, connectionId, Effort.LARGE, confirmed).start();
+            }
+            if (confirmed != null || !findings.dependsOnRegistry()) return completedFuture(decide(findings));
+            return registry.catchUp()
+                    .thenApply(Optional::of)
+                    .orTimeout(rejects ? REJECTING_WAIT_MS : LOGGING_WAIT_MS, TimeUnit.MILLISECONDS)
+                    .exceptionally(_ -> Optional.empty())
+                    .thenComposeAsync(
+                            current -> current.isPresent()
+                                    ? new Attempt(batch, connectionId, effort, current.get()).start()
+                                    : completedFuture(unavailable(findings.readCount())),
+                            threads.ordinary().of(connectionId));
+        }
+    }
+
+    private Optional<Rejected> acceptDespite(Throwable failure) {
+        report.onBug(failure);
+        return Optional.empty();
     }
 
     private Optional<Rejected> decide(BatchFindings findings) {

@@ -41,6 +41,13 @@ final class ValidationReport {
                 .log("records could not be validated, because the schema registry is unavailable");
     }
 
+    void onBug(Throwable failure) {
+        log.line()
+                .addKeyValue("topic", topic)
+                .setCause(failure)
+                .log("appended a batch whose validation threw an exception");
+    }
+
     @SuppressWarnings("EnumOrdinal") // An index that never leaves this class.
     private void count(FailureReason reason, int recordCount) {
         failures.addAndGet(reason.ordinal(), recordCount);

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The threads that validate batches. Connections take turns, one batch at a time, so a connection with slow
+/// Threads that validate batches. Connections take turns, one batch at a time, so a connection with slow
 /// payloads occupies one thread however much it sends. A thread exists only while there is work. The queues are
 /// bounded by the requests in flight.
 final class ValidationWorkers implements AutoCloseable {
@@ -22,14 +22,14 @@ final class ValidationWorkers implements AutoCloseable {
     /// The waiting tasks of each connection that has a turn in the pool. Guarded by this.
     private final Map<Long, Queue<Runnable>> waiting = new HashMap<>();
 
-    ValidationWorkers(int threads) {
+    ValidationWorkers(String threadPrefix, int threads) {
         pool = new ThreadPoolExecutor(
                 threads,
                 threads,
                 IDLE_S,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().name("chronik-validation-", 1).daemon().factory());
+                Thread.ofPlatform().name(threadPrefix, 1).daemon().factory());
         pool.allowCoreThreadTimeOut(true);
     }
 

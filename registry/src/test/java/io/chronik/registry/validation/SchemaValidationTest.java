@@ -1,6 +1,8 @@
 package io.chronik.registry.validation;
 
 import static io.chronik.schemas.SchemaType.AVRO;
+import static io.chronik.schemas.SchemaType.JSON;
+import static io.chronik.schemas.SchemaType.PROTOBUF;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +14,7 @@ import io.chronik.metadata.ImageDelta;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.wire.WireFormat;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,6 +144,41 @@ class SchemaValidationTest {
     }
 
     @Test
+    void theMessageIndexesChooseTheProtobufTypeAndItsSubject() {
+        configure(Map.of(VALUES, "payload", "chronik.value.subject.name.strategy", "record"));
+        int file = registry.register(
+                "shop.Refund",
+                PROTOBUF,
+                "syntax = \"proto3\"; package shop; message Sale {} message Refund { string reason = 1; }");
+        byte[] reason = {10, 1, 'a'};
+
+        Optional<Rejected> rejected = check(batch(
+                new SimpleRecord(WireFormat.withPrefix(file, PROTOBUF, List.of(1), reason)),
+                new SimpleRecord(WireFormat.withPrefix(file, PROTOBUF, List.of(0), reason)),
+                new SimpleRecord(WireFormat.withPrefix(file, PROTOBUF, List.of(1), Arrays.copyOf(reason, 2)))));
+
+        assertThat(rejected.orElseThrow().recordErrors())
+                .map(RecordError::message)
+                .satisfiesExactly(
+                        message -> assertThat(message).contains("not registered under the subject shop.Sale"),
+                        message -> assertThat(message).contains("does not match its schema"));
+    }
+
+    @Test
+    void aJsonPayloadMustSatisfyItsSchema() {
+        configure(Map.of("chronik.key.schema.validation", "payload"));
+        int keyId = registry.register("orders-key", JSON, "{\"type\":\"integer\"}");
+
+        Optional<Rejected> rejected = check(batch(
+                new SimpleRecord(framed(keyId, new byte[] {'7'}), PLAIN),
+                new SimpleRecord(framed(keyId, PLAIN), PLAIN)));
+
+        assertThat(rejected.orElseThrow().recordErrors())
+                .map(RecordError::batchIndex)
+                .containsExactly(1);
+    }
+
+    @Test
     void aSubjectsAliasIsFollowed() {
         configure(Map.of("chronik.key.schema.validation", "id"));
         registry.call(RegistryRequest.of("PUT", "config", "orders-key").withBody("{\"alias\":\"orders-value\"}"));
@@ -189,6 +227,19 @@ class SchemaValidationTest {
         assertThat(check(batch)).isEmpty();
         configure(Map.of(VALUES, "payload"));
         assertThat(check(batch).orElseThrow().message()).contains("larger than 16777216 bytes");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "LZ4"})
+    void aValueOfSeveralMegabytesIsDecodedCompletely(CompressionType compression) {
+        configure(Map.of(VALUES, "payload"));
+        byte[] length = {(byte) 0x80, (byte) 0x80, (byte) 0x80, 3};
+        byte[] payload = Arrays.copyOf(length, length.length + (3 << 20));
+
+        assertThat(check(batch(compression, value(id, payload)))).isEmpty();
+        payload[payload.length - 1] = (byte) 0xff;
+        assertThat(check(batch(compression, value(id, payload))).orElseThrow().message())
+                .contains("UTF-8");
     }
 
     @Test

@@ -16,7 +16,7 @@ class ValidationWorkersTest {
 
     @Test
     void aConnectionWithManySlowBatchesOccupiesOneThread() {
-        try (ValidationWorkers workers = new ValidationWorkers(2)) {
+        try (ValidationWorkers workers = new ValidationWorkers("test-", 2)) {
             for (int i = 0; i < 5; i++) workers.of(1).execute(slowPayload::join);
 
             assertThat(runAsync(() -> {}, workers.of(2))).succeedsWithin(EVENTUALLY);
@@ -28,7 +28,7 @@ class ValidationWorkersTest {
     @Test
     void connectionsTakeTurns() {
         List<String> ran = new CopyOnWriteArrayList<>();
-        try (ValidationWorkers workers = new ValidationWorkers(1)) {
+        try (ValidationWorkers workers = new ValidationWorkers("test-", 1)) {
             // Given
             workers.of(1).execute(slowPayload::join);
             workers.of(1).execute(() -> ran.add("second of 1"));
