@@ -18,18 +18,14 @@ import java.util.function.Function;
 ///
 /// Where two references have the same name, the schema's own wins over an indirect one, and otherwise the first.
 final class Dependencies {
-    /// The texts of all references of one schema together.
-    static final int MAX_TOTAL_CHARS = 8 * 1024 * 1024;
-
     /// The longest chain of references, which bounds the recursion.
-    static final int MAX_CHAIN = SchemaLimits.MAX_DEPTH;
+    private static final int MAX_CHAIN = SchemaLimits.MAX_DEPTH;
 
     private final Function<SubjectVersion, Optional<Schema>> schemas;
     private final SchemaType type;
     private final Map<String, SubjectVersion> direct = new HashMap<>();
     private final Set<String> visited = new HashSet<>();
     private final List<SchemaSource.Dependency> found = new ArrayList<>();
-    private long totalChars;
 
     private Dependencies(Function<SubjectVersion, Optional<Schema>> schemas, SchemaType type) {
         this.schemas = schemas;
@@ -56,8 +52,6 @@ final class Dependencies {
             throw tooMany(name, SchemaLimits.MAX_DEPENDENCIES + " direct and indirect references");
         }
         Schema schema = resolve(name, direct.getOrDefault(name, SubjectVersion.of(reference, context)));
-        totalChars += schema.content().text().length();
-        if (totalChars > MAX_TOTAL_CHARS) throw tooMany(name, MAX_TOTAL_CHARS + " characters in referenced schemas");
         for (SchemaReference next : schema.content().references()) visit(next, schema.context(), depth + 1);
         found.add(new SchemaSource.Dependency(name, schema.content().text()));
     }
