@@ -76,6 +76,10 @@ final class Candidate {
         }
     }
 
+    SchemaRequest request() {
+        return request;
+    }
+
     SchemaSource source() {
         return source;
     }

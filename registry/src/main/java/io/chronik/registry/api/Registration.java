@@ -1,5 +1,6 @@
 package io.chronik.registry.api;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.registry.contract.Guids;
 import io.chronik.registry.contract.SchemaMetadata;
 import io.chronik.registry.state.Change;
@@ -8,14 +9,18 @@ import io.chronik.registry.state.Schema;
 import io.chronik.registry.state.SchemaContent;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.registry.state.Version;
+import io.chronik.schemas.SchemaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /// Decides `POST /subjects/{subject}/versions`.
 final class Registration {
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=]+");
+
     private Registration() {}
 
     static Decision register(Exchange exchange) {
@@ -35,7 +40,7 @@ final class Registration {
                 .filter(version -> requestedNumber <= 0 || requestedNumber == version.number());
         if (existing.isPresent()) {
             Version version = existing.get();
-            return Decision.reply(SchemaJson.version(exchange, subject, version, exchange.schemaOf(subject, version)));
+            return Decision.reply(response(exchange, request, version, exchange.schemaOf(subject, version)));
         }
 
         exchange.requireWritable(subject);
@@ -105,7 +110,19 @@ final class Registration {
         Version version = new Version(number, schema.id(), schema.guid(), exchange.nowMs(), false);
         changes.add(new Change.SetVersion(subject, number, version));
         return Decision.write(
-                changes, compatibility.addWarnings(SchemaJson.version(exchange, subject, version, schema)));
+                changes, compatibility.addWarnings(response(exchange, candidate.request(), version, schema)));
+    }
+
+    /// A Protobuf schema that arrived as a descriptor is returned as one. The Python client caches the response under
+    /// the id, and a deserializer that shares the client cannot read `.proto` text.
+    private static ObjectNode response(Exchange exchange, SchemaRequest request, Version version, Schema schema) {
+        ObjectNode json = SchemaJson.version(exchange, exchange.subject(), version, schema);
+        SchemaContent sent = request.content();
+        boolean isDescriptor = sent.type() == SchemaType.PROTOBUF
+                && BASE64.matcher(sent.text()).matches();
+        return isDescriptor && exchange.request().parameter("format").isEmpty()
+                ? json.put("schema", sent.text())
+                : json;
     }
 
     private static int nextId(Exchange exchange) {

@@ -39,6 +39,7 @@ class ApiTranscriptTest {
                 "registration",
                 "normalization",
                 "compatibility",
+                "formats",
                 "config",
                 "deletion",
                 "references",
