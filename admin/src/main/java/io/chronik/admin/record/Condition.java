@@ -75,7 +75,7 @@ sealed interface Condition {
     record Field(Part part, JsonField field) implements Condition {
         @Override
         public boolean holdsFor(RecordView record) {
-            return field.holdsIn(part.of(record));
+            return field.holdsIn(part.of(record), record.quotesIntegers());
         }
     }
 

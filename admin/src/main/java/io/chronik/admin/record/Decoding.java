@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.chronik.admin.schema.Decoded;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RecordPart;
+import io.chronik.schemas.SchemaType;
 
 /// How a search decodes the keys and values of its topic.
 public record Decoding(RecordDecoder decoder, String topic) {
@@ -24,7 +25,12 @@ public record Decoding(RecordDecoder decoder, String topic) {
                 record.timestamp(),
                 key instanceof Decoded.AsJson decoded ? ByteRange.of(decoded.json()) : record.key(),
                 value instanceof Decoded.AsJson decoded ? ByteRange.of(decoded.json()) : record.value(),
-                record.headers());
+                record.headers(),
+                isProtobuf(key) || isProtobuf(value));
+    }
+
+    private static boolean isProtobuf(Decoded part) {
+        return part instanceof Decoded.AsJson decoded && decoded.schema().type() == SchemaType.PROTOBUF;
     }
 
     Decoded decode(RecordView record, RecordPart part) {

@@ -31,6 +31,7 @@ final class FieldSample {
     private int records;
     private long bytes;
     private boolean hasMatched;
+    private boolean quotesIntegers;
     private boolean hasField;
     private boolean hasComparableValue;
     private Optional<String> similarValue = Optional.empty();
@@ -47,6 +48,7 @@ final class FieldSample {
         ByteRange run = condition.part().of(record);
         if (run == null) return;
         bytes += run.size();
+        quotesIntegers = record.quotesIntegers();
         hasMatched = condition.holdsFor(record);
         try (JsonParser json = JSON.createParser(run.array(), run.from(), run.size())) {
             JsonToken first = json.nextToken();
@@ -75,7 +77,7 @@ final class FieldSample {
 
     private void onValue(JsonParser json) throws IOException {
         JsonField field = condition.field();
-        boolean isNumber = json.currentToken().isNumeric();
+        boolean isNumber = json.currentToken().isNumeric() || (quotesIntegers && JsonField.isQuotedInteger(json));
         hasField = true;
         hasComparableValue |= isNumber == field.isNumeric() || field.operator().equals("!=");
         String value = json.getText();

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A condition on a JSON field. Numbers are compared numerically, and everything else as text. If the path crosses
 /// an array, any element may match. Invalid JSON and a missing field never match.
 final class JsonField {
     private static final JsonFactory JSON = JsonFactories.create();
+    private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,19}");
 
     private final List<String> path;
     private final String operator;
@@ -49,10 +51,10 @@ final class JsonField {
         return number != null;
     }
 
-    boolean holdsIn(@Nullable ByteRange run) {
+    boolean holdsIn(@Nullable ByteRange run, boolean quotesIntegers) {
         if (run == null || !(needed.test(run) || JsonEscapes.hasBackslash(run))) return false;
         try (JsonParser json = JSON.createParser(run.array(), run.from(), run.size())) {
-            return json.nextToken() != null && holds(json, 0);
+            return json.nextToken() != null && holds(json, 0, quotesIntegers);
         } catch (IOException | NumberFormatException noJson) {
             return false;
         }
@@ -60,24 +62,31 @@ final class JsonField {
 
     /// Tests the value at the parser's position, which is `depth` names into the path. Consumes a value that does
     /// not match.
-    private boolean holds(JsonParser json, int depth) throws IOException {
+    private boolean holds(JsonParser json, int depth, boolean quotesIntegers) throws IOException {
         if (json.hasToken(JsonToken.START_ARRAY)) {
-            while (json.nextToken() != JsonToken.END_ARRAY) if (holds(json, depth)) return true;
+            while (json.nextToken() != JsonToken.END_ARRAY) if (holds(json, depth, quotesIntegers)) return true;
             return false;
         }
-        if (!json.hasToken(JsonToken.START_OBJECT)) return depth == path.size() && compares(json);
+        if (!json.hasToken(JsonToken.START_OBJECT)) return depth == path.size() && compares(json, quotesIntegers);
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             json.nextToken();
             if (depth == path.size() || !name.equals(path.get(depth))) json.skipChildren();
-            else if (holds(json, depth + 1)) return true;
+            else if (holds(json, depth + 1, quotesIntegers)) return true;
         }
         return false;
     }
 
-    private boolean compares(JsonParser json) throws IOException {
-        boolean numbers = json.currentToken().isNumeric();
+    /// Whether the parser is at a string that holds a 64-bit integer.
+    static boolean isQuotedInteger(JsonParser json) throws IOException {
+        return json.hasToken(JsonToken.VALUE_STRING)
+                && INTEGER.matcher(json.getText()).matches();
+    }
+
+    private boolean compares(JsonParser json, boolean quotesIntegers) throws IOException {
+        boolean isQuoted = quotesIntegers && isQuotedInteger(json);
+        boolean numbers = isQuoted || json.currentToken().isNumeric();
         int order = number != null && numbers
-                ? json.getDecimalValue().compareTo(number)
+                ? (isQuoted ? new BigDecimal(json.getText()) : json.getDecimalValue()).compareTo(number)
                 : json.getText().compareTo(text);
         boolean alike = number != null ? numbers : json.hasToken(JsonToken.VALUE_STRING);
         return switch (operator) {

@@ -15,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /// A record in place in its batch. Unlike Kafka's record class, it copies nothing and parses headers only on
 /// demand.
+///
+/// @param quotesIntegers the key or value was decoded from Protobuf, whose JSON has 64-bit integers as strings
 record RecordView(
         long offset,
         long timestamp,
         @Nullable ByteRange key,
         @Nullable ByteRange value,
-        ByteRange headers) {
+        ByteRange headers,
+        boolean quotesIntegers) {
     private static final int MAX_VARINT_BYTES = 5;
 
     @FunctionalInterface
@@ -44,7 +47,8 @@ record RecordView(
                 batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : created,
                 key,
                 value,
-                headers);
+                headers,
+                false);
     }
 
     /// Wraps a consumer's record, and encodes its headers as they are in a batch.
@@ -66,7 +70,8 @@ record RecordView(
                 record.timestamp(),
                 whole(record.key()),
                 whole(record.value()),
-                new ByteRange(encoded.array(), 0, encoded.position()));
+                new ByteRange(encoded.array(), 0, encoded.position()),
+                false);
     }
 
     private static void write(byte @Nullable [] bytes, ByteBuffer out) {

@@ -62,6 +62,23 @@ class DecodingTest {
     }
 
     @Test
+    void longIntegersOfProtobufAreComparedAsNumbers() {
+        String schema = "syntax = \"proto3\"; message M { int64 n = 1; }";
+        RegistryClient protobuf = new RegistryClient(
+                _ -> RegistryResponse.ok(Json.line(Map.of("schemaType", "PROTOBUF", "schema", schema))));
+        Decoding how = new Decoding(new RecordDecoder(protobuf, new SchemaCache(), () -> 0), "orders");
+        log.add(
+                Compression.NONE,
+                new SimpleRecord(WireFormat.withPrefix(1, SchemaType.PROTOBUF, List.of(), new byte[] {8, 9})),
+                new SimpleRecord(WireFormat.withPrefix(1, SchemaType.PROTOBUF, List.of(), new byte[] {8, 100})),
+                new SimpleRecord("{\"n\":\"100\"}".getBytes(UTF_8)));
+
+        assertThat(search("value.n>20", false, 100, how))
+                .extracting(FoundRecord::offset)
+                .containsExactly(6L);
+    }
+
+    @Test
     void aDecodedValueIsCutAsJsonAndKeepsItsStoredSize() {
         assertThat(Json.line(search("", false, 9, decoding).getFirst().value()))
                 .isEqualTo("{\"size\":7,\"text\":\"{\\\"total\\\":\",\"cut\":true,"
