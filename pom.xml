@@ -158,8 +158,9 @@
       </dependency>
       <dependency>
         <groupId>com.squareup.wire</groupId><artifactId>wire-schema-jvm</artifactId><version>7.2.2</version>
-        <!-- Only Wire's code generators use these. -->
+        <!-- Kotlin's annotations are not needed at run time, and only Wire's code generators use the others. -->
         <exclusions>
+          <exclusion><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId></exclusion>
           <exclusion><groupId>com.google.guava</groupId><artifactId>guava</artifactId></exclusion>
           <exclusion><groupId>com.palantir.javapoet</groupId><artifactId>javapoet</artifactId></exclusion>
           <exclusion><groupId>com.squareup</groupId><artifactId>javapoet</artifactId></exclusion>

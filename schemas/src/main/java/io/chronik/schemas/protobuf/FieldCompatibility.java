@@ -42,8 +42,9 @@ final class FieldCompatibility {
             reportChange(reader, writer, typeName(reader), typeName(writer));
             return;
         }
-        if (reader.getJavaType() == JavaType.MESSAGE)
+        if (reader.getJavaType() == JavaType.MESSAGE) {
             compareMessages.accept(reader.getMessageType(), writer.getMessageType());
+        }
         if (!hasCompatibleLabel(reader, writer)) {
             reportChange(reader, writer, label(reader), label(writer));
         } else if (reader.isRequired() && dropsUnknownValues(reader, writer)) {

@@ -2,10 +2,11 @@ package io.chronik.schemas.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.chronik.schemas.InvalidPayloadException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Translates between messages and the indexes by which the wire format names them.
@@ -15,15 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class MessagePaths {
     private MessagePaths() {}
 
-    /// The one or two messages that the path can mean; first the one that results from counting map entries.
-    static List<Descriptor> candidates(FileDescriptor file, List<Integer> path) throws InvalidPayloadException {
+    /// The messages that the path can mean, at most two; first the one that results from counting map entries.
+    static List<Descriptor> candidates(FileDescriptor file, List<Integer> path) {
         List<Integer> indexes = path.isEmpty() ? List.of(0) : path;
         Descriptor counting = find(file, indexes, false);
         Descriptor skipping = indexes.size() == 1 ? counting : find(file, indexes, true);
-        if (counting != null)
-            return skipping == null || skipping.equals(counting) ? List.of(counting) : List.of(counting, skipping);
-        if (skipping != null) return List.of(skipping);
-        throw new InvalidPayloadException("the schema has no message with the indexes " + indexes);
+        return Stream.of(counting, skipping).filter(Objects::nonNull).distinct().toList();
     }
 
     /// A full name takes precedence, then a name within the package, then the outermost message with that simple name.
@@ -41,8 +39,9 @@ final class MessagePaths {
     /// All messages but map entries, outer ones first.
     static List<Descriptor> declaredMessages(FileDescriptor file) {
         List<Descriptor> messages = new ArrayList<>(withoutMapEntries(file.getMessageTypes()));
-        for (int i = 0; i < messages.size(); i++)
+        for (int i = 0; i < messages.size(); i++) {
             messages.addAll(withoutMapEntries(messages.get(i).getNestedTypes()));
+        }
         return messages;
     }
 
@@ -66,8 +65,9 @@ final class MessagePaths {
 
     private static List<Integer> pathOf(Descriptor message) {
         List<Integer> path = new ArrayList<>();
-        for (Descriptor level = message; level != null; level = level.getContainingType())
+        for (Descriptor level = message; level != null; level = level.getContainingType()) {
             path.addFirst(level.getIndex());
+        }
         return List.copyOf(path);
     }
 

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -105,15 +106,17 @@ final class ProtobufCompatibility {
         for (OneofDescriptor written : writer.getRealOneofs()) {
             OneofDescriptor oneof = byName.get(written.getName());
             if (oneof != null) checkMembersRemain(oneof, written);
-            else
-                written.getFields().stream()
-                        .map(member -> reader.findFieldByNumber(member.getNumber()))
-                        .filter(Objects::nonNull)
-                        .map(FieldDescriptor::getRealContainingOneof)
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .ifPresent(renamed -> checkMembersRemain(renamed, written));
+            else renamedOneof(reader, written).ifPresent(renamed -> checkMembersRemain(renamed, written));
         }
+    }
+
+    private static Optional<OneofDescriptor> renamedOneof(Descriptor reader, OneofDescriptor written) {
+        return written.getFields().stream()
+                .map(member -> reader.findFieldByNumber(member.getNumber()))
+                .filter(Objects::nonNull)
+                .map(FieldDescriptor::getRealContainingOneof)
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     /// A reader keeps only the last member of a oneof, so the writer must not be able to set two.

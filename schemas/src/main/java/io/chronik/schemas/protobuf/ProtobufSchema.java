@@ -1,5 +1,6 @@
 package io.chronik.schemas.protobuf;
 
+import com.google.protobuf.Descriptors.Descriptor;
 import io.chronik.base.Lazy;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
@@ -56,11 +57,23 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public PayloadCodec codec(List<Integer> messagePath) throws InvalidPayloadException {
-        return codecs.forCandidates(MessagePaths.candidates(file.descriptor(), messagePath));
+        List<Descriptor> candidates = MessagePaths.candidates(file.descriptor(), messagePath);
+        if (candidates.isEmpty()) {
+            throw new InvalidPayloadException(
+                    "the schema has no message with the indexes " + (messagePath.isEmpty() ? List.of(0) : messagePath));
+        }
+        return codecs.forCandidates(candidates);
     }
 
     @Override
     public Optional<List<Integer>> messagePath(String messageName) {
         return MessagePaths.pathOf(file.descriptor(), messageName);
+    }
+
+    @Override
+    public Optional<String> recordName(List<Integer> messagePath) {
+        return MessagePaths.candidates(file.descriptor(), messagePath).stream()
+                .findFirst()
+                .map(Descriptor::getFullName);
     }
 }

@@ -175,6 +175,7 @@ class ProtobufSchemasTest {
     void layoutCommentsAndSpellingDoNotChangeTheCanonicalText() throws Exception {
         String respelled = LEGACY.replace("\n", " /* { */ // \" \r\n")
                 .replace("-16", "-0x10")
+                .replace("100 to", "0144 to")
                 .replace("\"°C\"", "'\\302\\260' \"C\"")
                 .replace("Limit.Kind", ".legacy.Limit.Kind")
                 .replace("(legacy.limit) = { max: 1.0e10, kind: HARD }", "(limit).kind = HARD, (limit).max = 1e+10");
@@ -269,6 +270,7 @@ class ProtobufSchemasTest {
                 "google/protobuf/ any api descriptor duration empty field_mask source_context struct timestamp type wrappers",
                 "google/type/ calendar_period color date datetime dayofweek decimal expr fraction interval latlng",
                 "google/type/ localized_text money month phone_number postal_address quaternion timeofday",
+                "google/protobuf/ cpp_features go_features java_features",
                 "confluent/ meta type/decimal type/variant types/decimal"
             })
     void builtInFilesNeedNoReference(String directoryAndFiles) throws Exception {
@@ -349,6 +351,7 @@ class ProtobufSchemasTest {
                 "message " + "M".repeat(5_000) + " {}",
                 ("message " + "M".repeat(200) + " {").repeat(3) + "}}}",
                 IntStream.range(0, 10_001).mapToObj(i -> "message M" + i + "{}").collect(Collectors.joining()),
+                "message M { extensions " + "1, ".repeat(5_000) + "2 [(a) = 1]; }",
                 "message M {}" + " ".repeat(1 << 20),
                 "message M {".repeat(99) + "reserved 1;".repeat(6_000) + "}".repeat(99));
 

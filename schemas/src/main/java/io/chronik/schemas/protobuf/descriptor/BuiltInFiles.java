@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /// The files that clients import without registering them as references.
 final class BuiltInFiles {
     private static final Pattern SOURCE_NAME =
-            Pattern.compile("(google/type|confluent|confluent/types?)/[a-z_]+\\.proto");
+            Pattern.compile("(google/protobuf|google/type|confluent|confluent/types?)/[a-z_]+\\.proto");
 
     private BuiltInFiles() {}
 
@@ -47,7 +47,8 @@ final class BuiltInFiles {
                 });
     }
 
-    /// The field definitions of `google/type/*` and `confluent/*`. A reference of the same name takes precedence.
+    /// The field definitions of the files that protobuf-java does not have. A reference of the same name takes
+    /// precedence.
     static Optional<String> source(String name) {
         if (!SOURCE_NAME.matcher(name).matches()) return Optional.empty();
         try (InputStream in = BuiltInFiles.class.getResourceAsStream(name)) {

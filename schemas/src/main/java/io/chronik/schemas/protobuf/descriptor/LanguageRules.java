@@ -135,8 +135,9 @@ final class LanguageRules {
                     "the number is already used; use another, or set option allow_alias = true");
             require(!reservedNames.contains(value.getName()), value, "the name is reserved; use another");
         }
-        for (var range : type.toProto().getReservedRangeList())
+        for (var range : type.toProto().getReservedRangeList()) {
             requireUnused(byNumber, range.getStart(), range.getEnd(), "reserved");
+        }
     }
 
     private void requireUnused(NavigableMap<Integer, GenericDescriptor> byNumber, int first, int last, String state)

@@ -89,16 +89,18 @@ final class Linker {
 
     private void resolve(String scope, FieldDescriptorProto.Builder field) throws InvalidSchemaException {
         String name = Names.qualify(scope, field.getName());
-        if (field.hasExtendee())
+        if (field.hasExtendee()) {
             field.setExtendee("." + type(scope, field.getExtendee(), name).fullName());
+        }
         if (field.hasTypeName()) {
             Resolved type = type(scope, field.getTypeName(), name);
             field.setTypeName("." + type.fullName());
-            if (!field.hasType())
+            if (!field.hasType()) {
                 field.setType(
                         type.kind() == Kind.ENUM
                                 ? FieldDescriptorProto.Type.TYPE_ENUM
                                 : FieldDescriptorProto.Type.TYPE_MESSAGE);
+            }
         }
         boolean text = field.getType() == FieldDescriptorProto.Type.TYPE_STRING
                 || field.getType() == FieldDescriptorProto.Type.TYPE_BYTES;

@@ -8,7 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.Strictness;
-import io.chronik.schemas.protobuf.descriptor.DescriptorDraft.DeclaredOptions;
+import io.chronik.schemas.protobuf.descriptor.Declarations.DeclaredOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,8 +74,9 @@ final class OptionInterpreter {
             for (RawOption option : declared.options()) {
                 if (option.isCustom() != custom) continue;
                 Optional<String> text = asTextFormat(option, declared.scope(), options);
-                if (text.isEmpty() || !merge(text.get(), option, options))
+                if (text.isEmpty() || !merge(text.get(), option, options)) {
                     undefined.add(new Undefined(options, option));
+                }
             }
         }
     }

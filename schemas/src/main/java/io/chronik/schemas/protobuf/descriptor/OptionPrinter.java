@@ -32,8 +32,9 @@ record OptionPrinter(VisibleNames names, ExtensionRegistry extensions, boolean n
         if (name.equals("features") && value instanceof Message features) {
             features.getAllFields().forEach((feature, setting) -> {
                 String part = feature.isExtension() ? "(" + feature.getFullName() + ")" : feature.getName();
-                for (Object element : elements(feature, setting))
+                for (Object element : elements(feature, setting)) {
                     lines.add("features." + part + " = " + value(feature, element));
+                }
             });
         } else {
             lines.add(name + " = " + value(field, value));
@@ -78,8 +79,9 @@ record OptionPrinter(VisibleNames names, ExtensionRegistry extensions, boolean n
             boolean named = constant.getType().findValueByNumber(constant.getNumber()) != null;
             return named ? constant.getName() : Integer.toString(constant.getNumber());
         }
-        if (!(value instanceof Message message))
+        if (!(value instanceof Message message)) {
             return Literals.print(field.getType().toProto(), value);
+        }
         var members = new StringJoiner(", ", "{ ", " }").setEmptyValue("{}");
         message.getAllFields().forEach((member, content) -> {
             String name = member.isExtension() ? "[" + member.getFullName() + "]" : textFormatName(member);

@@ -67,17 +67,18 @@ public final class ProtoLoader {
 
     private ProtoFile loadText(String name, String text, Strictness strictness) throws InvalidSchemaException {
         var draft = new DescriptorDraft(text);
+        Declarations declarations = draft.declarations();
         FileDescriptorProto.Builder file = draft.file().setName(name);
-        List<FileDescriptor> imports = loadImports(file.getDependencyList(), draft.positions(), strictness);
+        List<FileDescriptor> imports = loadImports(file.getDependencyList(), declarations.positions(), strictness);
         Linker.define(symbols, file);
         VisibleNames names = visibleNames(name, imports);
-        var options = new OptionInterpreter(draft.options(), names, extensions, strictness);
+        var options = new OptionInterpreter(declarations.options(), names, extensions, strictness);
         options.storeStandardOptions();
-        FileDescriptor descriptor = link(file, imports, draft.positions(), strictness);
+        FileDescriptor descriptor = link(file, imports, declarations.positions(), strictness);
         options.storeCustomOptions();
         FileDescriptorProto serializable = file.buildPartial();
         options.storeUndefinedOptions();
-        var contents = new ProtoFile.Contents(serializable, file.buildPartial(), draft.declaresMapEntries());
+        var contents = new ProtoFile.Contents(serializable, file.buildPartial(), declarations.declaresMapEntries());
         return new ProtoFile(descriptor, contents, names, extensions);
     }
 

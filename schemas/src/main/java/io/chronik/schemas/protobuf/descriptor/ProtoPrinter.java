@@ -52,8 +52,9 @@ final class ProtoPrinter {
         for (DescriptorProto message : file.getMessageTypeList()) printMessage(scope, message);
         printEnums(scope, file.getEnumTypeList());
         printExtensions(scope, file.getExtensionList());
-        for (var service : sorted(file.getServiceList(), Comparator.comparing(ServiceDescriptorProto::getName)))
+        for (var service : sorted(file.getServiceList(), Comparator.comparing(ServiceDescriptorProto::getName))) {
             printService(scope, service);
+        }
         return out.toString();
     }
 
@@ -86,8 +87,9 @@ final class ProtoPrinter {
         out.gap();
         var nested = new NestedTypes(scope, message, keepMapEntries);
         for (List<FieldDescriptorProto> fields : fieldsByOneof(message)) {
-            for (FieldDescriptorProto field : fields)
+            for (FieldDescriptorProto field : fields) {
                 nested.takeBefore(field).forEach(type -> printMessage(scope, type));
+            }
             if (isInOneof(fields.getFirst())) printOneof(scope, message, fields, nested);
             else printField(scope, fields.getFirst(), nested.inlineType(fields.getFirst()));
         }
@@ -174,8 +176,9 @@ final class ProtoPrinter {
             out.gap();
             printConstant(scope, type.getValue(0));
             var others = type.getValueList().subList(1, type.getValueCount());
-            for (var value : sorted(others, Comparator.comparingInt(EnumValueDescriptorProto::getNumber)))
+            for (var value : sorted(others, Comparator.comparingInt(EnumValueDescriptorProto::getNumber))) {
                 printConstant(scope, value);
+            }
             out.close();
         }
     }
@@ -189,10 +192,11 @@ final class ProtoPrinter {
         var order = Comparator.comparing(FieldDescriptorProto::getExtendee)
                 .thenComparingInt(FieldDescriptorProto::getNumber);
         Map<String, List<FieldDescriptorProto>> byExtendee = new LinkedHashMap<>();
-        for (var field : sorted(fields, order))
+        for (var field : sorted(fields, order)) {
             byExtendee
                     .computeIfAbsent(field.getExtendee(), _ -> new ArrayList<>())
                     .add(field);
+        }
         byExtendee.forEach((extendee, extensions) -> {
             out.gap();
             out.open("extend " + typeName(scope, extendee));

@@ -15,14 +15,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Runs Wire's parser on a file, and hides from it the two things that it cannot read faithfully.
+/// Runs Wire's parser on a file, and hides from it what it cannot read faithfully.
 ///
 /// - Options: Wire decodes the escapes of a string to characters rather than bytes, and rejects numbers such as
 ///   `1e+9`. Wire sees `o = N` instead, where N is the index of a [RawOption].
+/// - Numbers: Wire reads an octal field number as a decimal one.
 /// - Editions: their grammar is that of proto3, except that reserved names have no quotes.
 ///
 /// Wire gets one token on each line, so its line numbers identify the original tokens.
 final class WireSource {
+    private static final Pattern OCTAL_OR_HEX = Pattern.compile("-?0([0-7]{1,15}|[xX]\\p{XDigit}{1,15})");
     private static final Pattern SYNTAX_ERROR = Pattern.compile("Syntax error in \\D*(\\d+):\\d+: (.*)");
     private static final Pattern DUPLICATE = Pattern.compile("(\\S+) \\(\\D*(\\d+):\\d+\\) is already defined.*");
 
@@ -94,7 +96,7 @@ final class WireSource {
         while (!peek().is("")) {
             Token token = next();
             boolean bareName = edition != null && first.is("reserved") && isReservedName(token);
-            output.add(bareName ? token.withText('"' + token.text() + '"') : token);
+            output.add(bareName ? token.withText('"' + token.text() + '"') : inDecimal(token));
             if (first.is("import") && token.isString()) importedFiles.add(token);
             if (token.is("[")) replaceOptionList();
             if (token.is("{")) openBlocks.push(keyword);
@@ -124,6 +126,11 @@ final class WireSource {
         Token previous = output.getLast();
         return (previous.is("reserved") || previous.is(","))
                 && Character.isJavaIdentifierStart(token.text().charAt(0));
+    }
+
+    private static Token inDecimal(Token token) {
+        if (!OCTAL_OR_HEX.matcher(token.text()).matches()) return token;
+        return token.withText(Long.decode(token.text()).toString());
     }
 
     private void replaceOptionList() throws InvalidSchemaException {

@@ -16,6 +16,7 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Value;
 import io.chronik.base.JsonFactories;
 import io.chronik.schemas.protobuf.payload.WellKnownStrings.SecondsAndNanos;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,20 +50,17 @@ record JsonEncoder(MessageLayouts layouts) {
         Mismatch.requireDepth(depth);
         var out = new WireWriter();
         WellKnownType type = WellKnownType.of(layout);
-        if (type == WellKnownType.SINGLE_FIELD) field(layout.field(1), json, out, depth);
-        else if (type == WellKnownType.VALUE) field(layout.field(valueKind(json)), json, out, depth);
-        else if (type == WellKnownType.ANY) any(layout, object(json), out, depth);
-        else if (type == WellKnownType.NONE || json.isObject()) members(layout, object(json), out, depth);
-        else if (type == WellKnownType.TIMESTAMP)
-            time(layout, WellKnownStrings.parseTimestamp(JsonScalars.string(json)), out);
-        else if (type == WellKnownType.DURATION)
-            time(layout, WellKnownStrings.parseDuration(JsonScalars.string(json)), out);
-        else
-            field(
-                    layout.field(1),
-                    JSON.valueToTree(WellKnownStrings.parseFieldMask(JsonScalars.string(json))),
-                    out,
-                    depth);
+        switch (type) {
+            case NONE -> members(layout, object(json), out, depth);
+            case SINGLE_FIELD -> field(layout.field(1), json, out, depth);
+            case VALUE -> field(layout.field(valueKind(json)), json, out, depth);
+            case ANY -> any(layout, object(json), out, depth);
+            case TIMESTAMP, DURATION, FIELD_MASK -> {
+                // JsonPrinter writes an object for a value that has no string.
+                if (json.isObject()) members(layout, object(json), out, depth);
+                else fromString(layout, JsonScalars.string(json), out);
+            }
+        }
         return out.toByteArray();
     }
 
@@ -73,12 +71,14 @@ record JsonEncoder(MessageLayouts layouts) {
             FieldLayout field = layout.find(member.getKey());
             if (field == null) throw new Mismatch("the message has no such field").at(printable(member.getKey()));
             if (member.getValue().isNull() && !takesNull(field)) continue;
-            if (values.put(field, member.getValue()) != null)
+            if (values.put(field, member.getValue()) != null) {
                 throw new Mismatch("the field is set under both of its names").at(field.name());
+            }
             OneofDescriptor oneof = field.descriptor.getRealContainingOneof();
             FieldLayout other = oneof == null ? null : chosen.put(oneof, field);
-            if (other != null)
+            if (other != null) {
                 throw new Mismatch("the field " + other.name() + " of the same oneof is set too").at(field.name());
+            }
         }
         for (var value : values.entrySet()) {
             try {
@@ -141,7 +141,17 @@ record JsonEncoder(MessageLayouts layouts) {
         if (content.length > 0) out.contentField(layout.field(2), content);
     }
 
-    private static void time(MessageLayout layout, SecondsAndNanos time, WireWriter out) {
+    private static void fromString(MessageLayout layout, String text, WireWriter out) throws Mismatch {
+        WellKnownType type = WellKnownType.of(layout);
+        if (type == WellKnownType.FIELD_MASK) {
+            for (String path : WellKnownStrings.parseFieldMask(text)) {
+                out.contentField(layout.field(1), path.getBytes(StandardCharsets.UTF_8));
+            }
+            return;
+        }
+        SecondsAndNanos time = type == WellKnownType.TIMESTAMP
+                ? WellKnownStrings.parseTimestamp(text)
+                : WellKnownStrings.parseDuration(text);
         if (time.seconds() != 0) out.numberField(layout.field(1), time.seconds());
         if (time.nanos() != 0) out.numberField(layout.field(2), time.nanos());
     }
@@ -155,8 +165,9 @@ record JsonEncoder(MessageLayouts layouts) {
     }
 
     private static boolean isDefault(FieldLayout field, JsonNode json) throws Mismatch {
-        if (field.wireType == WIRETYPE_LENGTH_DELIMITED)
+        if (field.wireType == WIRETYPE_LENGTH_DELIMITED) {
             return JsonScalars.string(json).isEmpty();
+        }
         return JsonScalars.bits(field, json) == 0;
     }
 

@@ -156,11 +156,13 @@ final class JsonPrinter {
             requireRoom(0);
             if (field.isMessage()) printMessage(message.message(field, List.of(span)));
             else if (field.wireType == WIRETYPE_LENGTH_DELIMITED) printBytes(message, field.type, span);
-            else
-                for (WireReader in = message.reader(span); in.hasMore(); )
-                    printNumber(field, in.number(field.wireType));
+            else printNumbers(field, message.reader(span));
         }
         out.writeEndArray();
+    }
+
+    private void printNumbers(FieldLayout field, WireReader in) throws IOException, Mismatch {
+        while (in.hasMore()) printNumber(field, in.number(field.wireType));
     }
 
     private void printBytes(MessageView message, FieldDescriptor.Type type, Span span) throws IOException, Mismatch {

@@ -62,8 +62,9 @@ final class JsonScalars {
 
     private static boolean bool(JsonNode json) throws Mismatch {
         // The keys of a map are strings.
-        if (!json.asText().equals("true") && !json.asText().equals("false"))
+        if (!json.asText().equals("true") && !json.asText().equals("false")) {
             throw new Mismatch("expected true or false");
+        }
         return json.asText().equals("true");
     }
 
@@ -87,8 +88,9 @@ final class JsonScalars {
         }
         if (!json.isNumber() && !NUMBER.matcher(text).matches()) throw new Mismatch("expected a number");
         double value = single ? (double) Float.parseFloat(text) : Double.parseDouble(text);
-        if (Double.isInfinite(value))
+        if (Double.isInfinite(value)) {
             throw new Mismatch("the number is too large for a " + (single ? "float" : "double"));
+        }
         return value;
     }
 

@@ -83,9 +83,10 @@ final class PayloadValidator {
     private static void requireAll(List<FieldLayout> required, long first, @Nullable BitSet further) throws Mismatch {
         for (int i = 0; i < required.size(); i++) {
             boolean present = i < Long.SIZE ? (first & (1L << i)) != 0 : (further != null && further.get(i));
-            if (!present)
+            if (!present) {
                 throw new Mismatch("the required field is missing")
                         .at(required.get(i).name());
+            }
         }
     }
 

@@ -144,7 +144,7 @@ final class WireReader {
         throw new Mismatch("a varint is longer than 10 bytes");
     }
 
-    static Mismatch cutOff() {
+    private static Mismatch cutOff() {
         return new Mismatch("the data is cut off in the middle of a field");
     }
 }
