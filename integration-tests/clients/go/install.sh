@@ -1,5 +1,5 @@
 #!/bin/bash
-# franz-go through the module proxy; the test client and the example are built into the cache. Go itself is installed
+# franz-go through the module proxy; the test clients and the example are built into the cache. Go itself is installed
 # there too, if the machine has none that is new enough for go.mod.
 set -euo pipefail
 cache=${CHRONIK_CACHE:-$HOME/.cache/chronik}/go
@@ -7,7 +7,8 @@ here=$(cd "$(dirname "$0")" && pwd)
 example=$here/../../../examples/go
 version=go1.26.8
 mkdir -p "$cache"
-[ -x "$cache/example" ] && [ -z "$(find "$here" "$example" -newer "$cache/example" \( -name '*.go' -o -name go.mod \))" ] && exit 0
+[ -x "$cache/orders" ] && [ -x "$cache/example" ] &&
+  [ -z "$(find "$here" "$example" -newer "$cache/example" \( -name '*.go' -o -name go.mod \))" ] && exit 0
 
 # Puts the toolchain that the Go project publishes as a module on the PATH.
 use_own_go() {
@@ -32,6 +33,7 @@ use_own_go() {
 cd "$here"
 go list -m >/dev/null 2>&1 || use_own_go
 go build -buildvcs=false -o "$cache/franz" .
+go build -buildvcs=false -o "$cache/orders" ./orders
 go env GOROOT >"$cache/goroot" # For .ci/lint/examples.
 go -C "$example" build -buildvcs=false -o "$cache/example" .
 touch "$cache/example"

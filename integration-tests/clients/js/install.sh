@@ -1,5 +1,5 @@
 #!/bin/bash
-# kafkajs and pure JavaScript codecs from npm, into the cache.
+# kafkajs, pure JavaScript codecs and Confluent's serializers from npm, into the cache.
 set -euo pipefail
 cache=${CHRONIK_CACHE:-$HOME/.cache/chronik}/js
 here=$(cd "$(dirname "$0")" && pwd)
