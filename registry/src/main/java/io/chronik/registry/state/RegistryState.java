@@ -20,11 +20,11 @@ public final class RegistryState {
 
     private final Tables tables;
 
-    private RegistryState(Tables tables) {
+    RegistryState(Tables tables) {
         this.tables = tables;
     }
 
-    /// The state after these records.
+    /// The state after these records. For a whole log, [StateLoader] is faster.
     ///
     /// @throws UnreadableRecordException if a record is corrupt or has a newer format
     public RegistryState apply(List<LogRecord> records) {

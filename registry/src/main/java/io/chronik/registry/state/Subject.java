@@ -70,6 +70,14 @@ public record Subject(
         return versions.isEmpty() && config.isEmpty() && mode == null;
     }
 
+    Subject withConfig(Config changed) {
+        return new Subject(versions, changed, mode);
+    }
+
+    Subject withMode(@Nullable Mode changed) {
+        return new Subject(versions, config, changed);
+    }
+
     /// @param version null to remove the number
     Subject withVersion(int number, @Nullable Version version) {
         List<Version> changed = new ArrayList<>(versions);

@@ -1,5 +1,8 @@
 package io.chronik.registry.state;
 
+import io.chronik.schemas.SchemaReference;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -28,4 +31,23 @@ record Tables(
             TreePSet.empty(),
             0,
             0);
+
+    static List<Link<UUID, SchemaId>> hashLinks(SchemaId id, Schema schema) {
+        Link<UUID, SchemaId> byGuid = new Link<>(schema.guid(), id);
+        return schema.fingerprint().equals(schema.guid())
+                ? List.of(byGuid)
+                : List.of(byGuid, new Link<>(schema.fingerprint(), id));
+    }
+
+    static List<Link<SubjectVersion, SchemaId>> referrerLinks(SchemaId id, Schema schema) {
+        List<Link<SubjectVersion, SchemaId>> links = new ArrayList<>();
+        for (SchemaReference reference : schema.content().references()) {
+            links.add(new Link<>(SubjectVersion.of(reference, id.context()), id));
+        }
+        return links;
+    }
+
+    static Link<SchemaId, SubjectVersion> userLink(SubjectName name, Version version) {
+        return new Link<>(new SchemaId(name.context(), version.id()), new SubjectVersion(name, version.number()));
+    }
 }

@@ -1,6 +1,5 @@
 package io.chronik.registry.state;
 
-import io.chronik.schemas.SchemaReference;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -37,11 +36,11 @@ final class TablesBuilder {
             case Change.SetVersion(SubjectName name, int number, Version version) -> setVersion(name, number, version);
             case Change.SetConfig(SubjectName name, Config config) -> {
                 Subject old = subject(name);
-                replace(name, old, new Subject(old.versions(), config, old.mode()));
+                replace(name, old, old.withConfig(config));
             }
             case Change.SetMode(SubjectName name, Mode mode) -> {
                 Subject old = subject(name);
-                replace(name, old, new Subject(old.versions(), old.config(), mode));
+                replace(name, old, old.withMode(mode));
             }
             case Change.SetLastId(String context, int id) -> {
                 if (!lastIds.containsKey(context)) estimatedBytes += HeapCosts.ofContext(context);
@@ -58,19 +57,14 @@ final class TablesBuilder {
         Schema old = schemas.get(id);
         if (old != null) {
             schemas = schemas.minus(id);
-            byHash = byHash.minus(new Link<>(old.guid(), id)).minus(new Link<>(old.fingerprint(), id));
-            for (SchemaReference reference : old.content().references()) {
-                referrers = referrers.minus(new Link<>(SubjectVersion.of(reference, id.context()), id));
-            }
+            byHash = byHash.minusAll(Tables.hashLinks(id, old));
+            referrers = referrers.minusAll(Tables.referrerLinks(id, old));
             estimatedBytes -= HeapCosts.of(old);
         }
         if (schema != null) {
             schemas = schemas.plus(id, schema);
-            byHash = byHash.plus(new Link<>(schema.guid(), id));
-            if (!schema.fingerprint().equals(schema.guid())) byHash = byHash.plus(new Link<>(schema.fingerprint(), id));
-            for (SchemaReference reference : schema.content().references()) {
-                referrers = referrers.plus(new Link<>(SubjectVersion.of(reference, id.context()), id));
-            }
+            byHash = byHash.plusAll(Tables.hashLinks(id, schema));
+            referrers = referrers.plusAll(Tables.referrerLinks(id, schema));
             estimatedBytes += HeapCosts.of(schema);
         }
     }
@@ -82,10 +76,9 @@ final class TablesBuilder {
         SubjectName name = exists ? entry.getKey() : decodedName;
         Subject old = exists ? entry.getValue() : Subject.EMPTY;
 
-        SubjectVersion user = new SubjectVersion(name, number);
         Version replaced = old.version(number).orElse(null);
-        if (replaced != null) users = users.minus(new Link<>(new SchemaId(name.context(), replaced.id()), user));
-        if (version != null) users = users.plus(new Link<>(new SchemaId(name.context(), version.id()), user));
+        if (replaced != null) users = users.minus(Tables.userLink(name, replaced));
+        if (version != null) users = users.plus(Tables.userLink(name, version));
         replace(name, old, old.withVersion(number, version));
     }
 

@@ -2,6 +2,7 @@ package io.chronik.registry.store;
 
 import io.chronik.registry.state.LogRecord;
 import io.chronik.registry.state.RegistryState;
+import io.chronik.registry.state.StateLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -21,7 +22,8 @@ final class LogReplay {
     /// @throws RegistryUnavailableException if `log` throws it, or is a former leader's
     static Snapshot catchUp(Snapshot base, Uuid topicId, LongFunction<LogChunk> log) {
         Snapshot at = base.topicId().equals(topicId) ? base : Snapshot.empty(topicId);
-        boolean isFromStart = at.endOffset() == 0;
+        // While there is a loader, it has the records, and the state of `at` stays empty.
+        StateLoader loader = at.endOffset() == 0 ? new StateLoader() : null;
         while (true) {
             LogChunk chunk = log.apply(at.endOffset());
             boolean isBehind = chunk.uncleanEpoch() < at.uncleanEpoch() || chunk.highWatermark() < at.endOffset();
@@ -30,16 +32,18 @@ final class LogReplay {
             }
             Decoded decoded = Decoded.of(chunk, at.endOffset());
             boolean hasDiverged = isBehind || chunk.uncleanEpoch() != at.uncleanEpoch();
-            if (at.endOffset() > 0 && (hasDiverged || (!isFromStart && decoded.hasGap(at.endOffset())))) {
+            if (at.endOffset() > 0 && (hasDiverged || (loader == null && decoded.hasGap(at.endOffset())))) {
                 at = Snapshot.empty(topicId);
-                isFromStart = true;
+                loader = new StateLoader();
                 continue;
             }
-            RegistryState state =
-                    decoded.records.isEmpty() ? at.state() : at.state().apply(decoded.records);
+            if (loader != null) {
+                loader.add(decoded.records);
+            }
+            RegistryState state = loader == null ? at.state().apply(decoded.records) : at.state();
             at = new Snapshot(topicId, chunk.uncleanEpoch(), decoded.endOffset, state);
             if (at.endOffset() >= chunk.highWatermark()) {
-                return at;
+                return loader == null ? at : new Snapshot(topicId, at.uncleanEpoch(), at.endOffset(), loader.build());
             }
         }
     }

@@ -10,6 +10,7 @@ import io.chronik.registry.state.Mode;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
 import io.chronik.registry.state.SchemaId;
+import io.chronik.registry.state.StateLoader;
 import io.chronik.registry.state.Subject;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.registry.state.SubjectVersion;
@@ -70,6 +71,8 @@ class RegistryModelTest {
             // When
             int followerOffset = random.nextInt(log.size());
             RegistryState loaded = RegistryState.EMPTY.apply(compact(log, random, true));
+            StateLoader loader = new StateLoader();
+            loader.add(compact(log, random, true));
             RegistryState followed = RegistryState.EMPTY
                     .apply(compact(log.subList(0, followerOffset), random, true))
                     .apply(compact(log.subList(followerOffset, log.size()), random, false));
@@ -77,6 +80,7 @@ class RegistryModelTest {
             // Then
             assertThat(loaded).isEqualTo(registry.state());
             assertThat(followed).isEqualTo(registry.state());
+            assertThat(loader.build()).isEqualTo(registry.state());
             for (SchemaId id : issued.keySet())
                 assertThat(loaded.lastId(id.context())).isGreaterThanOrEqualTo(id.id());
         }
