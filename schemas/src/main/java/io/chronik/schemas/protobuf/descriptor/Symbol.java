@@ -17,12 +17,16 @@ final class Symbol {
     private final String fullName;
     private final Map<String, Symbol> children = new HashMap<>();
 
+    /// Every symbol of the tree, so that a lookup does not walk down from the root.
+    private final Map<String, Symbol> byFullName;
+
     /// Files that do not see each other may define the same name.
     private final Map<String, Kind> kindByFile = new HashMap<>();
 
     private Symbol(@Nullable Symbol parent, String fullName) {
         this.parent = parent;
         this.fullName = fullName;
+        this.byFullName = parent == null ? new HashMap<>() : parent.byFullName;
     }
 
     static Symbol newRoot() {
@@ -31,6 +35,7 @@ final class Symbol {
 
     Symbol define(String name, Kind kind, String file) {
         Symbol child = children.computeIfAbsent(name, _ -> new Symbol(this, Names.qualify(fullName, name)));
+        byFullName.put(child.fullName, child);
         child.kindByFile.put(file, kind);
         return child;
     }
@@ -55,12 +60,6 @@ final class Symbol {
 
     @Nullable
     Symbol descendant(String dottedName) {
-        if (dottedName.isEmpty()) return this;
-        Symbol symbol = this;
-        for (String name : dottedName.split("\\.", -1)) {
-            symbol = symbol.child(name);
-            if (symbol == null) return null;
-        }
-        return symbol;
+        return dottedName.isEmpty() ? this : byFullName.get(Names.qualify(fullName, dottedName));
     }
 }
