@@ -10,11 +10,13 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.dialect.Dialect;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// Validates values against [Subschema]s with networknt's validator. Thread-safe.
 final class GraphValidator {
@@ -31,11 +33,25 @@ final class GraphValidator {
             SchemaRegistry.withDialect(DIALECT, builder -> builder.schemaRegistryConfig(CONFIG));
 
     private final Map<String, SchemaPattern> patterns;
+    private final Predicate<Subschema> isEntryPoint;
     private final SchemaContext context = new SchemaContext(DIALECT, LIBRARY);
     private final Map<Subschema, Schema> compiled = new ConcurrentHashMap<>();
 
-    GraphValidator(Map<String, SchemaPattern> patterns) {
+    /// @param isEntryPoint the subschemas at which a validation can start or arrive by `$ref`. They are not compiled
+    ///     into their parents, so that nothing is compiled twice.
+    private GraphValidator(Map<String, SchemaPattern> patterns, Predicate<Subschema> isEntryPoint) {
         this.patterns = patterns;
+        this.isEntryPoint = isEntryPoint;
+    }
+
+    static GraphValidator forRoot(SchemaGraph graph) {
+        return new GraphValidator(graph.patterns(), Subschema::isReferenced);
+    }
+
+    static GraphValidator forAnySubschema(SchemaGraph first, SchemaGraph second) {
+        Map<String, SchemaPattern> patterns = new HashMap<>(first.patterns());
+        patterns.putAll(second.patterns());
+        return new GraphValidator(patterns, _ -> true);
     }
 
     /// The first reason why `value` is not valid, or cannot be checked.
@@ -68,7 +84,12 @@ final class GraphValidator {
         return compiled.computeIfAbsent(schema, _ -> context.newSchema(SchemaLocation.DOCUMENT, toJson(schema), null));
     }
 
-    private static JsonNode toJson(Subschema schema) {
+    private JsonNode childToJson(Subschema child) {
+        if (!isEntryPoint.test(child) || child.kinds().isEmpty() || child.acceptsAnything()) return toJson(child);
+        return NODES.objectNode().putPOJO("$ref", child);
+    }
+
+    private JsonNode toJson(Subschema schema) {
         if (schema.kinds().isEmpty()) return NODES.booleanNode(false);
         // As the keyword `true` it is charged to the budget. An empty object would be free.
         if (schema.acceptsAnything()) return NODES.booleanNode(true);
@@ -81,14 +102,14 @@ final class GraphValidator {
         json.setAll(schema.assertions());
         schema.children()
                 .forEach((keyword, child) ->
-                        json.set(keyword, keyword.equals("$ref") ? NODES.pojoNode(child) : toJson(child)));
+                        json.set(keyword, keyword.equals("$ref") ? NODES.pojoNode(child) : childToJson(child)));
         schema.lists().forEach((keyword, list) -> {
             ArrayNode array = json.putArray(keyword);
-            for (Subschema child : list) array.add(toJson(child));
+            for (Subschema child : list) array.add(childToJson(child));
         });
         schema.maps().forEach((keyword, map) -> {
             ObjectNode object = json.putObject(keyword);
-            map.forEach((name, child) -> object.set(name, toJson(child)));
+            map.forEach((name, child) -> object.set(name, childToJson(child)));
         });
         return json;
     }

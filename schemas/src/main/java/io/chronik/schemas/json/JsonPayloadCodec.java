@@ -18,7 +18,7 @@ final class JsonPayloadCodec implements PayloadCodec {
 
     JsonPayloadCodec(SchemaGraph graph) {
         this.root = graph.root();
-        this.validator = new GraphValidator(graph.patterns());
+        this.validator = GraphValidator.forRoot(graph);
     }
 
     @Override

@@ -40,7 +40,7 @@ final class MetaSchemas {
             Map<String, JsonNode> vocabularies = new LinkedHashMap<>();
             for (String name : draft.vocabularies()) vocabularies.put("meta/" + name, read(draft, "meta/" + name));
             SchemaGraph graph = SchemaLinker.link(read(draft, "schema"), vocabularies, Strictness.STRICT);
-            return new MetaSchema(graph.root(), new GraphValidator(graph.patterns()));
+            return new MetaSchema(graph.root(), GraphValidator.forRoot(graph));
         } catch (IOException | MalformedJsonException | InvalidSchemaException broken) {
             throw new IllegalStateException("cannot load the meta-schema of " + draft.directory(), broken);
         }

@@ -33,9 +33,7 @@ final class SchemaComparison {
     }
 
     static CompatibilityReport compare(SchemaGraph reader, SchemaGraph writer, CompatibilityCheck check) {
-        Map<String, SchemaPattern> patterns = new HashMap<>(reader.patterns());
-        patterns.putAll(writer.patterns());
-        var comparison = new SchemaComparison(new GraphValidator(patterns), check.lenient());
+        var comparison = new SchemaComparison(GraphValidator.forAnySubschema(reader, writer), check.lenient());
         var findings = new Findings();
         try {
             findings.addAll(comparison.check(reader.root(), comparison.valuesOf(writer.root()), Pointer.ROOT));

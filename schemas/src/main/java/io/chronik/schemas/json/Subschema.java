@@ -28,6 +28,7 @@ final class Subschema {
     private final Map<String, List<Subschema>> lists = new TreeMap<>();
     private final Map<String, Map<String, Subschema>> maps = new TreeMap<>();
     private boolean hasDefault;
+    private boolean isReferenced;
 
     Subschema(Pointer location) {
         this.location = location;
@@ -44,6 +45,11 @@ final class Subschema {
 
     boolean hasDefault() {
         return hasDefault;
+    }
+
+    /// Whether a `$ref` leads here.
+    boolean isReferenced() {
+        return isReferenced;
     }
 
     /// The keywords without subschemas, except `type`. `enum` and `const` are arrays of [JsonText#sorted] texts.
@@ -131,6 +137,7 @@ final class Subschema {
 
     void putChild(String keyword, Subschema child) {
         children.put(keyword, child);
+        if (keyword.equals("$ref")) child.isReferenced = true;
     }
 
     void addToList(String keyword, Subschema child) {
