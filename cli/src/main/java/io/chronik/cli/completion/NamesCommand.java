@@ -1,5 +1,6 @@
 package io.chronik.cli.completion;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.cli.client.ConnectionOptions;
@@ -12,9 +13,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.TransactionListing;
+import org.apache.kafka.common.KafkaFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -79,24 +82,28 @@ final class NamesCommand implements Callable<Integer> {
         }
     }
 
-    private Collection<String> fetch() throws ExecutionException, InterruptedException {
+    private Collection<String> fetch() {
+        return switch (kind) {
+            case topics -> ask(admin -> admin.listTopics().names());
+            case groups ->
+                ask(admin -> admin.listGroups().all()).stream()
+                        .map(GroupListing::groupId)
+                        .toList();
+            case nodes ->
+                ask(admin -> admin.describeCluster().nodes()).stream()
+                        .map(node -> Integer.toString(node.id()))
+                        .toList();
+            case transactions ->
+                ask(admin -> admin.listTransactions().all()).stream()
+                        .map(TransactionListing::transactionalId)
+                        .toList();
+            case subjects -> subjects();
+        };
+    }
+
+    private <T> T ask(Function<Admin, KafkaFuture<T>> request) {
         try (Admin admin = connection.admin()) {
-            return switch (kind) {
-                case topics -> admin.listTopics().names().get();
-                case subjects -> subjects();
-                case groups ->
-                    admin.listGroups().all().get().stream()
-                            .map(GroupListing::groupId)
-                            .toList();
-                case nodes ->
-                    admin.describeCluster().nodes().get().stream()
-                            .map(node -> Integer.toString(node.id()))
-                            .toList();
-                case transactions ->
-                    admin.listTransactions().all().get().stream()
-                            .map(TransactionListing::transactionalId)
-                            .toList();
-            };
+            return AdminResults.await(request.apply(admin));
         }
     }
 

@@ -1,9 +1,11 @@
 package io.chronik.cli.record;
 
+import io.chronik.admin.Failure;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RecordEncoder;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.RegistryError;
 import io.chronik.cli.schema.VersionConverter;
 import java.util.Map;
 import java.util.Objects;
@@ -82,10 +84,18 @@ final class EncodingOptions {
 
     private static RecordEncoder encoder(
             RegistryClient client, String subject, @Nullable String version, @Nullable String message) {
-        return RecordEncoder.of(
-                client,
-                subject,
-                Objects.requireNonNullElse(version, RegistryClient.LATEST),
-                Optional.ofNullable(message));
+        try {
+            return RecordEncoder.of(
+                    client,
+                    subject,
+                    Objects.requireNonNullElse(version, RegistryClient.LATEST),
+                    Optional.ofNullable(message));
+        } catch (Failure e) {
+            if (version != null || !RegistryError.hasStatus(e, 404)) throw e;
+            throw new Failure(
+                    "subject " + subject + " has no schema; add one with `chronik schema register " + subject
+                            + " FILE`",
+                    e);
+        }
     }
 }

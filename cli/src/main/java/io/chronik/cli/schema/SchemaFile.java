@@ -1,10 +1,16 @@
 package io.chronik.cli.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.chronik.admin.Failure;
 import io.chronik.admin.JsonObject;
+import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.SchemaType;
 import io.chronik.server.text.TextFile;
+import io.chronik.server.text.TextInput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
@@ -19,10 +25,21 @@ public final class SchemaFile {
     /// The text with line feeds, whatever the file's encoding and line ends. `-` is standard input.
     public static String read(Path file) {
         try {
-            Path actual = file.toString().equals("-") ? Path.of("/dev/stdin") : file;
-            return TextFile.read(actual).replace("\r\n", "\n").replace('\r', '\n');
+            String text = file.toString().equals("-") ? standardInput() : TextFile.read(file);
+            return text.replace("\r\n", "\n").replace('\r', '\n');
         } catch (IOException e) {
             throw new Failure("cannot read " + e.getMessage(), e);
+        }
+    }
+
+    private static String standardInput() throws IOException {
+        byte[] bytes = TextInput.utf8(System.in).readNBytes(SchemaLimits.MAX_TOTAL_BYTES + 1);
+        if (bytes.length > SchemaLimits.MAX_TOTAL_BYTES)
+            throw new IOException("standard input: it is larger than " + SchemaLimits.MAX_TOTAL_BYTES + " bytes");
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException e) {
+            throw new IOException("standard input: it is not in UTF-8", e);
         }
     }
 
