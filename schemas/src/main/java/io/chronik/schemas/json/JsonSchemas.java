@@ -5,8 +5,12 @@ import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.Strictness;
-import io.chronik.schemas.json.JsonTreeReader.DuplicateNames;
-import io.chronik.schemas.json.JsonTreeReader.MalformedJsonException;
+import io.chronik.schemas.json.graph.JsonText;
+import io.chronik.schemas.json.graph.JsonTreeReader;
+import io.chronik.schemas.json.graph.JsonTreeReader.DuplicateNames;
+import io.chronik.schemas.json.graph.JsonTreeReader.MalformedJsonException;
+import io.chronik.schemas.json.graph.SchemaLinker;
+import io.chronik.schemas.json.validation.MetaSchemas;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -17,7 +17,7 @@ import java.math.BigDecimal;
 import java.util.Map;
 
 /// Prints JSON that [JsonTreeReader] has accepted.
-final class JsonText {
+public final class JsonText {
     /// Jackson's table of field names is off, because it rejects documents with many colliding names.
     static final JsonFactory FACTORY = JsonFactories.create()
             .rebuild()
@@ -30,34 +30,34 @@ final class JsonText {
     private JsonText() {}
 
     /// Without whitespace. Members keep their order, and numbers their spelling.
-    static String compact(String json) {
+    public static String compact(String json) {
         return copy(json, false);
     }
 
-    static String pretty(String json) {
+    public static String pretty(String json) {
         return copy(json, true);
     }
 
     /// Compact, with members sorted by name and one spelling for each number. Two values have the same text exactly
     /// if JSON Schema calls them equal.
-    static String sorted(JsonNode value) {
+    public static String sorted(JsonNode value) {
         var text = new StringBuilder();
         appendSorted(value, text);
         return escapeLoneSurrogates(text.toString());
     }
 
     /// A user's text for a message: quoted, on one line, and shortened.
-    static String quoted(String text) {
+    public static String quoted(String text) {
         var quoted = new StringBuilder();
         appendString(excerpt(text), quoted);
         return quoted.toString();
     }
 
-    static String excerpt(String text) {
+    public static String excerpt(String text) {
         return text.length() <= MAX_EXCERPT_CHARS ? text : text.substring(0, MAX_EXCERPT_CHARS) + "...";
     }
 
-    static String number(BigDecimal number) {
+    public static String number(BigDecimal number) {
         BigDecimal shortest = number.stripTrailingZeros();
         boolean plain =
                 shortest.scale() <= MAX_PLAIN_DIGITS && shortest.precision() - shortest.scale() <= MAX_PLAIN_DIGITS;

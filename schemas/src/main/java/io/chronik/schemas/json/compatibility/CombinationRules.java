@@ -1,6 +1,10 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.json.graph.Pointer;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.ValueKind;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /// The kinds of JSON values. Unlike the names in `type`, they do not overlap: `number` is two kinds.
-enum ValueKind {
+public enum ValueKind {
     NULL,
     BOOLEAN,
     INTEGER,
@@ -25,7 +25,7 @@ enum ValueKind {
         return kinds;
     }
 
-    static List<String> typeNames(Set<ValueKind> kinds) {
+    public static List<String> typeNames(Set<ValueKind> kinds) {
         return kinds.stream()
                 .filter(kind -> kind != INTEGER || !kinds.contains(FRACTION))
                 .map(ValueKind::typeName)

@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
@@ -6,6 +6,7 @@ import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.path.PathType;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.util.Optional;
 
 /// The state of one validation. networknt passes no context to a pattern, so the run is a scoped value.

@@ -1,10 +1,10 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /// A version of the JSON Schema specification, oldest first.
-enum Draft {
+public enum Draft {
     DRAFT_4("draft-04"),
     DRAFT_6("draft-06"),
     DRAFT_7("draft-07"),
@@ -28,7 +28,7 @@ enum Draft {
     }
 
     /// The draft that `$schema` names, or `fallback` if it is absent or names no known draft.
-    static Draft of(JsonNode schema, Draft fallback) {
+    public static Draft of(JsonNode schema, Draft fallback) {
         String declared = schema.path("$schema").asText("");
         for (Draft draft : values()) {
             if (declared.contains("json-schema.org/" + draft.directory + "/")) return draft;
@@ -37,12 +37,12 @@ enum Draft {
     }
 
     /// The draft's path under json-schema.org, which is also that of its meta-schema in networknt's jar.
-    String directory() {
+    public String directory() {
         return directory;
     }
 
     /// The documents under `meta/` that the meta-schema refers to.
-    List<String> vocabularies() {
+    public List<String> vocabularies() {
         return vocabularies.isEmpty() ? List.of() : List.of(vocabularies.split(" "));
     }
 

@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import java.util.ArrayList;
 import java.util.HexFormat;

@@ -1,12 +1,13 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.path.NodePath;
+import io.chronik.schemas.json.graph.JsonText;
 import java.util.stream.Collectors;
 
 /// Why a value is not valid. networknt's own messages quote the value, so they are not used.
-record Violation(NodePath location, String reason) {
+public record Violation(NodePath location, String reason) {
     static Violation of(Error error) {
         String reason = reason(error) + " (" + error.getKeyword() + ")";
         if (error.getDetails() != null && error.getDetails().get(BoundedDialect.CLOSEST) instanceof Error closest) {
@@ -16,7 +17,7 @@ record Violation(NodePath location, String reason) {
     }
 
     /// For example `$.items[2].price: must be at least 0 (minimum)`.
-    String message() {
+    public String message() {
         var path = new StringBuilder("$");
         for (int i = 0; i < location.getNameCount(); i++) {
             String name = location.getName(i);

@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -10,6 +10,12 @@ import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.dialect.Dialect;
+import io.chronik.schemas.json.graph.SchemaGraph;
+import io.chronik.schemas.json.graph.SchemaPattern;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.UndecidableException;
+import io.chronik.schemas.json.graph.ValueKind;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /// Validates values against [Subschema]s with networknt's validator. Thread-safe.
-final class GraphValidator {
+public final class GraphValidator {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Dialect DIALECT = BoundedDialect.create();
     private static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
@@ -44,18 +50,18 @@ final class GraphValidator {
         this.isEntryPoint = isEntryPoint;
     }
 
-    static GraphValidator forRoot(SchemaGraph graph) {
+    public static GraphValidator forRoot(SchemaGraph graph) {
         return new GraphValidator(graph.patterns(), Subschema::isReferenced);
     }
 
-    static GraphValidator forAnySubschema(SchemaGraph first, SchemaGraph second) {
+    public static GraphValidator forAnySubschema(SchemaGraph first, SchemaGraph second) {
         Map<String, SchemaPattern> patterns = new HashMap<>(first.patterns());
         patterns.putAll(second.patterns());
         return new GraphValidator(patterns, _ -> true);
     }
 
     /// The first reason why `value` is not valid, or cannot be checked.
-    Optional<Violation> firstViolation(Subschema schema, JsonNode value, WorkBudget budget) {
+    public Optional<Violation> firstViolation(Subschema schema, JsonNode value, WorkBudget budget) {
         var run = new ValidationRun(this, budget);
         try {
             return run.firstError(compiled(schema), value).map(Violation::of);
@@ -66,14 +72,14 @@ final class GraphValidator {
     }
 
     /// @throws UndecidableException if `value` cannot be checked
-    boolean accepts(Subschema schema, JsonNode value, WorkBudget budget) {
+    public boolean accepts(Subschema schema, JsonNode value, WorkBudget budget) {
         budget.spend(50);
         return new ValidationRun(this, budget)
                 .firstError(compiled(schema), value)
                 .isEmpty();
     }
 
-    SchemaPattern pattern(String text) {
+    public SchemaPattern pattern(String text) {
         return Objects.requireNonNull(patterns.get(text));
     }
 

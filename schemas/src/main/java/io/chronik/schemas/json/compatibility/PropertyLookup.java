@@ -1,5 +1,8 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.WorkBudget;
+import io.chronik.schemas.json.validation.GraphValidator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

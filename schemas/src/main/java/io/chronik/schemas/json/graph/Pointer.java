@@ -1,11 +1,11 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /// A place in a schema, such as `#/properties/id`. The text is only built for a message.
-final class Pointer {
-    static final Pointer ROOT = new Pointer(null, "#");
+public final class Pointer {
+    public static final Pointer ROOT = new Pointer(null, "#");
 
     private final @Nullable Pointer parent;
     private final String segment;
@@ -20,11 +20,11 @@ final class Pointer {
         return new Pointer(null, printable(documentName) + "#");
     }
 
-    Pointer child(String name) {
+    public Pointer child(String name) {
         return new Pointer(this, name);
     }
 
-    Pointer child(String keyword, Object nameOrIndex) {
+    public Pointer child(String keyword, Object nameOrIndex) {
         return child(keyword).child(nameOrIndex.toString());
     }
 

@@ -1,5 +1,7 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,17 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Schema;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.Strictness;
-import io.chronik.schemas.json.JsonTreeReader.DuplicateNames;
-import io.chronik.schemas.json.JsonTreeReader.MalformedJsonException;
+import io.chronik.schemas.json.graph.Draft;
+import io.chronik.schemas.json.graph.JsonTreeReader;
+import io.chronik.schemas.json.graph.JsonTreeReader.DuplicateNames;
+import io.chronik.schemas.json.graph.JsonTreeReader.MalformedJsonException;
+import io.chronik.schemas.json.graph.SchemaGraph;
+import io.chronik.schemas.json.graph.SchemaLinker;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,14 +23,14 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Checks a schema against the meta-schema of its draft. The meta-schemas come from networknt's jar, and are linked
 /// and bounded like any other schema.
-final class MetaSchemas {
+public final class MetaSchemas {
     private record MetaSchema(Subschema root, GraphValidator validator) {}
 
     private static final Map<Draft, MetaSchema> LOADED = new ConcurrentHashMap<>();
 
     private MetaSchemas() {}
 
-    static void check(JsonNode schema, int textChars) throws InvalidSchemaException {
+    public static void check(JsonNode schema, int textChars) throws InvalidSchemaException {
         Draft draft = Draft.of(schema, Draft.DRAFT_7);
         MetaSchema meta = LOADED.computeIfAbsent(draft, MetaSchemas::load);
         Optional<Violation> violation =

@@ -1,8 +1,9 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
 import io.chronik.schemas.CompatibilityCheck.Direction;
 import io.chronik.schemas.CompatibilityReport;
 import io.chronik.schemas.Incompatibility;
+import io.chronik.schemas.json.graph.Pointer;
 import java.util.LinkedHashSet;
 import java.util.Set;
 

@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.POJONode;
@@ -16,6 +16,10 @@ import com.networknt.schema.keyword.Keyword;
 import com.networknt.schema.keyword.KeywordType;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
+import io.chronik.schemas.json.graph.JsonText;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.UndecidableException;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,7 +32,7 @@ import java.util.function.Predicate;
 ///
 /// A few are replaced. `$ref` follows an edge of the graph. `enum`, `const` and `uniqueItems` compare sorted text,
 /// because a payload can make the hash codes of trees collide. `multipleOf` is exact beyond 2^53.
-final class BoundedDialect {
+public final class BoundedDialect {
     /// The key, in an `anyOf` or `oneOf` error's details, of the error of the branch that came closest.
     static final String CLOSEST = "closest";
 
@@ -54,7 +58,7 @@ final class BoundedDialect {
         return builder.build();
     }
 
-    static boolean isMultiple(BigDecimal number, BigDecimal divisor) {
+    public static boolean isMultiple(BigDecimal number, BigDecimal divisor) {
         int scale = Math.max(number.scale(), divisor.scale());
         return number.setScale(scale)
                         .unscaledValue()

@@ -1,6 +1,8 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.json.graph.Pointer;
+import io.chronik.schemas.json.graph.Subschema;
 import java.util.List;
 
 /// Compares the keywords of arrays. The positions of a tuple are treated like the properties of an object.

@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// is an edge like any other, so the graph can have cycles. Equality is identity.
 ///
 /// Only [SchemaLinker] and [Assertions] change a node, before the graph is published.
-final class Subschema {
+public final class Subschema {
     /// The keyword that stands for a `$ref` without a target, which only an imported schema can have.
-    static final String UNRESOLVED = "$unresolved";
+    public static final String UNRESOLVED = "$unresolved";
 
-    static final Subschema ANYTHING = new Subschema(Pointer.ROOT);
+    public static final Subschema ANYTHING = new Subschema(Pointer.ROOT);
 
     private final Pointer location;
     private final Set<ValueKind> kinds = EnumSet.allOf(ValueKind.class);
@@ -39,62 +39,61 @@ final class Subschema {
     }
 
     /// What `type` allows. Empty for the schema `false`.
-    Set<ValueKind> kinds() {
+    public Set<ValueKind> kinds() {
         return Collections.unmodifiableSet(kinds);
     }
 
-    boolean hasDefault() {
+    public boolean hasDefault() {
         return hasDefault;
     }
 
     /// Whether a `$ref` leads here.
-    boolean isReferenced() {
+    public boolean isReferenced() {
         return isReferenced;
     }
 
     /// The keywords without subschemas, except `type`. `enum` and `const` are arrays of [JsonText#sorted] texts.
-    Map<String, JsonNode> assertions() {
+    public Map<String, JsonNode> assertions() {
         return Collections.unmodifiableMap(assertions);
     }
 
     /// The keywords with one subschema, such as `items`.
-    Map<String, Subschema> children() {
+    public Map<String, Subschema> children() {
         return Collections.unmodifiableMap(children);
     }
 
     /// The keywords with an array of subschemas, such as `oneOf`.
-    Map<String, List<Subschema>> lists() {
+    public Map<String, List<Subschema>> lists() {
         return Collections.unmodifiableMap(lists);
     }
 
     /// The keywords with named subschemas, such as `properties`.
-    Map<String, Map<String, Subschema>> maps() {
+    public Map<String, Map<String, Subschema>> maps() {
         return Collections.unmodifiableMap(maps);
     }
 
     /// A missing node if the keyword is absent.
-    JsonNode assertion(String keyword) {
+    public JsonNode assertion(String keyword) {
         return assertions.getOrDefault(keyword, MissingNode.getInstance());
     }
 
-    @Nullable
-    Subschema child(String keyword) {
+    public @Nullable Subschema child(String keyword) {
         return children.get(keyword);
     }
 
-    Subschema childOrAnything(String keyword) {
+    public Subschema childOrAnything(String keyword) {
         return children.getOrDefault(keyword, ANYTHING);
     }
 
-    List<Subschema> list(String keyword) {
+    public List<Subschema> list(String keyword) {
         return lists.getOrDefault(keyword, List.of());
     }
 
-    Map<String, Subschema> map(String keyword) {
+    public Map<String, Subschema> map(String keyword) {
         return maps.getOrDefault(keyword, Map.of());
     }
 
-    boolean acceptsAnything() {
+    public boolean acceptsAnything() {
         return kinds.size() == ValueKind.values().length
                 && assertions.isEmpty()
                 && children.isEmpty()
@@ -103,7 +102,7 @@ final class Subschema {
     }
 
     /// The subschemas that a value must match as well: those of `$ref` and `allOf`.
-    List<Subschema> conjuncts() {
+    public List<Subschema> conjuncts() {
         List<Subschema> conjuncts = new ArrayList<>(list("allOf"));
         Subschema target = child("$ref");
         if (target != null) conjuncts.add(target);
@@ -111,7 +110,7 @@ final class Subschema {
     }
 
     /// All subschemas that apply to the same value as this one, rather than to a property or an item.
-    List<Subschema> inPlace() {
+    public List<Subschema> inPlace() {
         List<Subschema> inPlace = conjuncts();
         inPlace.addAll(list("anyOf"));
         inPlace.addAll(list("oneOf"));

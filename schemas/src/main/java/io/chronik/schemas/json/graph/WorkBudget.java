@@ -1,9 +1,9 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 /// Bounds the time and the stack of one validation or comparison. A few lines of JSON Schema can demand exponential
 /// work, and no check of the schema alone finds all such cases. The budget counts steps of roughly 10 ns rather than
 /// time, so that every node decides alike. One thread uses it.
-final class WorkBudget {
+public final class WorkBudget {
     private static final long BASE_STEPS = 500_000;
     private static final long STEPS_PER_CHAR = 200;
     private static final long MAX_STEPS = 50_000_000;
@@ -22,15 +22,15 @@ final class WorkBudget {
         this.steps = steps;
     }
 
-    static WorkBudget forValidating(int textChars) {
+    public static WorkBudget forValidating(int textChars) {
         return new WorkBudget(Math.min(MAX_STEPS, BASE_STEPS + STEPS_PER_CHAR * textChars));
     }
 
-    static WorkBudget forComparing() {
+    public static WorkBudget forComparing() {
         return new WorkBudget(MAX_STEPS);
     }
 
-    void spend(long count) {
+    public void spend(long count) {
         steps -= count;
         if (steps < 0) throw new UndecidableException("it takes too many steps");
     }
@@ -43,11 +43,11 @@ final class WorkBudget {
         if (matchWork < 0) throw new UndecidableException("its patterns take too many steps");
     }
 
-    void enter() {
+    public void enter() {
         if (++depth > MAX_DEPTH) throw new UndecidableException("it nests more than " + MAX_DEPTH + " keywords deep");
     }
 
-    void leave() {
+    public void leave() {
         depth--;
     }
 }

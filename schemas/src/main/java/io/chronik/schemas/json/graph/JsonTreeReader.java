@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads exactly one JSON value into a tree, with exact numbers, and within limits that keep the tree small and
 /// arithmetic on its numbers fast.
-final class JsonTreeReader {
+public final class JsonTreeReader {
     static final int MAX_VALUES = 500_000;
 
     /// Applies to the digits of a number, and to its exponent.
@@ -28,7 +28,7 @@ final class JsonTreeReader {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     /// The message has the place and the reason, and no value from the text.
-    static final class MalformedJsonException extends Exception {
+    public static final class MalformedJsonException extends Exception {
         private static final long serialVersionUID = 1;
 
         private MalformedJsonException(String message) {
@@ -36,7 +36,7 @@ final class JsonTreeReader {
         }
     }
 
-    enum DuplicateNames {
+    public enum DuplicateNames {
         REJECT,
         KEEP_LAST
     }
@@ -50,7 +50,7 @@ final class JsonTreeReader {
         this.duplicates = duplicates;
     }
 
-    static JsonNode read(String json, DuplicateNames duplicates) throws MalformedJsonException {
+    public static JsonNode read(String json, DuplicateNames duplicates) throws MalformedJsonException {
         try (JsonParser parser = JsonText.FACTORY.createParser(json)) {
             return new JsonTreeReader(parser, duplicates).document();
         } catch (IOException unexpected) {
@@ -59,7 +59,7 @@ final class JsonTreeReader {
     }
 
     /// Reads text that this package has printed.
-    static JsonNode reread(String json) {
+    public static JsonNode reread(String json) {
         try {
             return read(json, DuplicateNames.KEEP_LAST);
         } catch (MalformedJsonException unexpected) {

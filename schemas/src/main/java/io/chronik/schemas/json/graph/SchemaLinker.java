@@ -1,11 +1,11 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.Strictness;
-import io.chronik.schemas.json.ResourceIndex.Place;
-import io.chronik.schemas.json.ResourceIndex.Resource;
+import io.chronik.schemas.json.graph.ResourceIndex.Place;
+import io.chronik.schemas.json.graph.ResourceIndex.Resource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import java.util.Set;
 
 /// Builds the [SchemaGraph] of a document and its references. It works from a queue, so that a long chain of `$ref`s
 /// takes no stack.
-final class SchemaLinker {
+public final class SchemaLinker {
     static final int MAX_SUBSCHEMAS = 100_000;
     private static final int MAX_PATTERN_WEIGHT = 200_000;
 
@@ -58,7 +58,7 @@ final class SchemaLinker {
         this.strictness = strictness;
     }
 
-    static SchemaGraph link(JsonNode document, Map<String, JsonNode> references, Strictness strictness)
+    public static SchemaGraph link(JsonNode document, Map<String, JsonNode> references, Strictness strictness)
             throws InvalidSchemaException {
         return new SchemaLinker(new ResourceIndex(document, references), strictness).link();
     }

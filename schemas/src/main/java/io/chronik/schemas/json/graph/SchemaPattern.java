@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// A valid pattern that RE2/J cannot run, such as one with a backreference, does not keep its schema from being
 /// registered: clients can still use it. Matching it here is [undecidable][UndecidableException].
-final class SchemaPattern {
+public final class SchemaPattern {
     static final int MAX_CHARS = 4_096;
 
     /// RE2/J recurses along a program's branches.
@@ -83,7 +83,7 @@ final class SchemaPattern {
     }
 
     /// Whether the pattern occurs anywhere in `value`.
-    boolean matches(String value, WorkBudget budget) {
+    public boolean matches(String value, WorkBudget budget) {
         if (searches.isEmpty()) {
             throw new UndecidableException("the pattern " + JsonText.quoted(text) + " is too large, or has a"
                     + " backreference, a lookbehind, or a lookahead that does not follow the leading ^");
@@ -96,7 +96,7 @@ final class SchemaPattern {
     }
 
     /// False if the patterns start with different literal text, so that no value matches both.
-    boolean mayOverlap(SchemaPattern other, WorkBudget budget) {
+    public boolean mayOverlap(SchemaPattern other, WorkBudget budget) {
         budget.spend(20L * (text.length() + other.text.length()));
         String prefix = literalPrefix();
         String otherPrefix = other.literalPrefix();

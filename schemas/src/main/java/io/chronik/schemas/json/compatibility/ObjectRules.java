@@ -1,7 +1,13 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.chronik.schemas.json.graph.JsonText;
+import io.chronik.schemas.json.graph.Pointer;
+import io.chronik.schemas.json.graph.SchemaPattern;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.ValueKind;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,10 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.json.graph.JsonTreeReader;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.ValueKind;
+import io.chronik.schemas.json.graph.WorkBudget;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.EnumSet;

@@ -1,8 +1,16 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
+import io.chronik.schemas.json.graph.JsonText;
+import io.chronik.schemas.json.graph.Pointer;
+import io.chronik.schemas.json.graph.SchemaGraph;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.UndecidableException;
+import io.chronik.schemas.json.graph.ValueKind;
+import io.chronik.schemas.json.graph.WorkBudget;
+import io.chronik.schemas.json.validation.GraphValidator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +22,7 @@ import java.util.Optional;
 /// It looks for a proof, keyword by keyword, and reports a problem where it finds none. It may therefore reject a
 /// harmless rewrite. It accepts three changes without proof, each with a warning: a newly required property with a
 /// default, `oneOf` branches that may overlap, and, if lenient, a property that is added to an open object.
-final class SchemaComparison {
+public final class SchemaComparison {
     private record Question(Subschema reader, ValueSet written) {}
 
     private final WorkBudget budget = WorkBudget.forComparing();
@@ -32,7 +40,7 @@ final class SchemaComparison {
         this.lenient = lenient;
     }
 
-    static CompatibilityReport compare(SchemaGraph reader, SchemaGraph writer, CompatibilityCheck check) {
+    public static CompatibilityReport compare(SchemaGraph reader, SchemaGraph writer, CompatibilityCheck check) {
         var comparison = new SchemaComparison(GraphValidator.forAnySubschema(reader, writer), check.lenient());
         var findings = new Findings();
         try {

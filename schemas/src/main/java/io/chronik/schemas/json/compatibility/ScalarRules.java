@@ -1,6 +1,11 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.json.graph.JsonText;
+import io.chronik.schemas.json.graph.Pointer;
+import io.chronik.schemas.json.graph.Subschema;
+import io.chronik.schemas.json.graph.ValueKind;
+import io.chronik.schemas.json.validation.BoundedDialect;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

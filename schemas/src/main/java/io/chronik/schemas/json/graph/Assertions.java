@@ -1,4 +1,4 @@
-package io.chronik.schemas.json;
+package io.chronik.schemas.json.graph;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
