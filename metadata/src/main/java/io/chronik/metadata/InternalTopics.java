@@ -10,18 +10,34 @@ public final class InternalTopics {
     /// Not `_schemas`, which an external registry may keep on this cluster.
     public static final String SCHEMAS = "__chronik_schemas";
 
+    /// Room for the largest change of the schema registry.
+    public static final int SCHEMAS_BATCH_BYTES = 16 << 20;
+
     private InternalTopics() {}
 
     public static boolean contains(String topic) {
         return Topic.isInternal(topic) || SCHEMAS.equals(topic);
     }
 
-    /// Rejects topic configs under which retention could delete schemas. `configs` are the topic's own.
+    /// Rejects topic configs under which schemas could be lost or rejected. `configs` are the topic's own, and valid.
     public static void checkConfigs(String topic, Map<String, String> configs) {
-        String policy = configs.get(TopicConfig.CLEANUP_POLICY_CONFIG);
-        if (topic.equals(SCHEMAS) && !TopicConfig.CLEANUP_POLICY_COMPACT.equals(policy)) {
+        if (!topic.equals(SCHEMAS)) return;
+        require(
+                TopicConfig.CLEANUP_POLICY_COMPACT.equals(configs.get(TopicConfig.CLEANUP_POLICY_CONFIG)),
+                "cleanup.policy=compact");
+        require(configs.getOrDefault("chronik.durability", "fsync").equals("fsync"), "chronik.durability=fsync");
+        require(
+                "false".equals(configs.get(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG)),
+                "unclean.leader.election.enable=false");
+        int maxBytes = Integer.parseInt(
+                configs.getOrDefault(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, "0").strip());
+        require(maxBytes >= SCHEMAS_BATCH_BYTES, "max.message.bytes of at least " + SCHEMAS_BATCH_BYTES);
+    }
+
+    private static void require(boolean isMet, String config) {
+        if (!isMet) {
             throw new InvalidConfigurationException(
-                    "The topic " + SCHEMAS + " holds the schema registry, so it must have cleanup.policy=compact.");
+                    "The topic " + SCHEMAS + " holds the schema registry, so it must have " + config + ".");
         }
     }
 }

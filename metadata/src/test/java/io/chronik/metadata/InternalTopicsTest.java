@@ -3,6 +3,7 @@ package io.chronik.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,13 +17,30 @@ class InternalTopicsTest {
     }
 
     @Test
-    void retentionCannotBeEnabledForTheSchemaTopic() {
-        InternalTopics.checkConfigs(InternalTopics.SCHEMAS, Map.of("cleanup.policy", "compact"));
+    void theSchemaTopicRejectsConfigsThatCouldLoseOrRejectSchemas() {
+        Map<String, String> safe = Map.of(
+                "cleanup.policy",
+                "compact",
+                "unclean.leader.election.enable",
+                "false",
+                "max.message.bytes",
+                "16777216");
+        InternalTopics.checkConfigs(InternalTopics.SCHEMAS, safe);
         InternalTopics.checkConfigs("orders", Map.of());
-        for (Map<String, String> configs :
-                List.of(Map.<String, String>of(), Map.of("cleanup.policy", "compact,delete"))) {
-            assertThatThrownBy(() -> InternalTopics.checkConfigs(InternalTopics.SCHEMAS, configs))
-                    .hasMessageContaining("cleanup.policy=compact");
-        }
+        Map.of(
+                        "cleanup.policy",
+                        "compact,delete",
+                        "unclean.leader.election.enable",
+                        "true",
+                        "max.message.bytes",
+                        "100",
+                        "chronik.durability",
+                        "page-cache")
+                .forEach((name, value) -> {
+                    Map<String, String> configs = new HashMap<>(safe);
+                    configs.put(name, value);
+                    assertThatThrownBy(() -> InternalTopics.checkConfigs(InternalTopics.SCHEMAS, configs))
+                            .hasMessageContaining(name);
+                });
     }
 }

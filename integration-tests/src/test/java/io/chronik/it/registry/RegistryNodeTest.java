@@ -25,18 +25,24 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The schema registry of a single node: its HTTP conventions, its topic, and its limits.
 @Tag("node")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RegistryNodeTest {
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -128,27 +134,32 @@ class RegistryNodeTest {
     }
 
     @Test
-    void onlyAValidChangeCreatesTheTopicAndItsDeletionEmptiesTheRegistry() {
-        int id = registry.idOf("before", schema(7));
-        try (Admin admin = Clients.admin(node)) {
-            Clients.get(admin.deleteTopics(List.of(TOPIC)).all());
+    @Order(1)
+    void onlyAValidChangeCreatesTheTopic() {
+        assertError(registry.get("/schemas/ids/1"), 404, 40403);
+        assertError(registry.register("invalid", "{"), 422, 42201);
 
-            assertError(registry.get("/schemas/ids/" + id), 404, 40403);
-            assertError(registry.register("invalid", "{"), 422, 42201);
+        try (Admin admin = Clients.admin(node)) {
             assertThat(Clients.get(admin.listTopics(new ListTopicsOptions().listInternal(true))
                             .names()))
                     .doesNotContain(TOPIC);
         }
-        registry.idOf("after", schema(8));
-        assertThat(registry.get("/subjects").ok()).hasToString("[\"after\"]");
     }
 
     @Test
-    void clientsCanNeitherWriteToTheTopicNorEnableRetention() {
+    void clientsCanNeitherWriteToTheTopicNorDeleteFromIt() {
         registry.idOf("protected", schema(9));
 
-        try (KafkaProducer<String, String> producer = Clients.producer(node)) {
+        try (KafkaProducer<String, String> producer = Clients.producer(node, "client.id", "__admin_client");
+                Admin admin = Clients.admin(node)) {
             assertThatThrownBy(() -> Clients.get(producer.send(new ProducerRecord<>(TOPIC, "key", "value"))))
+                    .hasStackTraceContaining("InvalidTopicException");
+            assertThatThrownBy(
+                            () -> Clients.get(admin.deleteTopics(List.of(TOPIC)).all()))
+                    .hasStackTraceContaining("cannot be deleted");
+            assertThatThrownBy(() -> Clients.get(
+                            admin.deleteRecords(Map.of(new TopicPartition(TOPIC, 0), RecordsToDelete.beforeOffset(1)))
+                                    .all()))
                     .hasStackTraceContaining("InvalidTopicException");
         }
         assertThatThrownBy(() -> alter(TOPIC_CONFIG, Map.of("cleanup.policy", "delete")))

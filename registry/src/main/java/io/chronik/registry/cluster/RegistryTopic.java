@@ -33,6 +33,8 @@ public final class RegistryTopic {
     private static final Map<String, String> CONFIGS = Map.of(
             TopicConfig.CLEANUP_POLICY_CONFIG,
             TopicConfig.CLEANUP_POLICY_COMPACT,
+            "chronik.durability",
+            "fsync",
             TopicConfig.COMPRESSION_TYPE_CONFIG,
             "uncompressed",
             TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
@@ -40,7 +42,7 @@ public final class RegistryTopic {
             TopicConfig.DELETE_RETENTION_MS_CONFIG,
             Long.toString(TimeUnit.DAYS.toMillis(1)),
             TopicConfig.MAX_MESSAGE_BYTES_CONFIG,
-            Integer.toString(16 * MIB),
+            Integer.toString(InternalTopics.SCHEMAS_BATCH_BYTES),
             TopicConfig.SEGMENT_BYTES_CONFIG,
             Integer.toString(32 * MIB));
 

@@ -55,7 +55,8 @@ final class LogReplay {
             for (RecordBatch batch : chunk.records().batches()) {
                 batch.ensureValid();
                 for (Record record : batch) {
-                    if (record.offset() >= fromOffset) {
+                    // WriteTxnMarkers can put a marker into any topic.
+                    if (record.offset() >= fromOffset && !batch.isControlBatch()) {
                         records.add(new LogRecord(Utils.toArray(record.key()), Utils.toNullableArray(record.value())));
                     }
                 }

@@ -2,6 +2,7 @@ package io.chronik.metadata.controller.topics;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
@@ -85,6 +86,12 @@ public final class DeleteTopics {
                     requested,
                     requested.name() == null ? Errors.UNKNOWN_TOPIC_ID : Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     null);
+        } else if (topic.get().name().equals(InternalTopics.SCHEMAS)) {
+            reject(
+                    requested,
+                    Errors.INVALID_REQUEST,
+                    "The topic " + InternalTopics.SCHEMAS + " holds the schema registry and cannot be deleted, because"
+                            + " schema ids would be reused. Delete subjects instead.");
         } else if (!deleted.add(topic.get().id())) {
             reject(
                     requested,

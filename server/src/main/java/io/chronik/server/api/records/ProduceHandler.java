@@ -291,13 +291,16 @@ public final class ProduceHandler implements ApiHandler {
         }
 
         private PartitionLookup.Found find(TopicProduceData topic, int index) {
-            boolean internal = topic.topicId().equals(Uuid.ZERO_UUID)
-                    ? InternalTopics.contains(topic.name())
+            String name = topic.topicId().equals(Uuid.ZERO_UUID)
+                    ? topic.name()
                     : lookup.image()
                             .topic(topic.topicId())
-                            .filter(image -> InternalTopics.contains(image.name()))
-                            .isPresent();
-            if (internal && !ADMIN_CLIENT_ID.equals(request.header().clientId())) {
+                            .map(image -> image.name())
+                            .orElse("");
+            // Kafka's exception for admin tools must not open a way around the ACLs of subjects.
+            boolean isExempt =
+                    ADMIN_CLIENT_ID.equals(request.header().clientId()) && !InternalTopics.SCHEMAS.equals(name);
+            if (InternalTopics.contains(name) && !isExempt) {
                 return new PartitionLookup.Found.Missing(Errors.INVALID_TOPIC_EXCEPTION);
             }
             return request.header().apiVersion() >= FIRST_VERSION_BY_ID
