@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
+import { testSchemaPages } from "./schema-pages.js";
 import { background, chronik, openPage, startCluster, startProxy } from "./stage.js";
 
 // Long timeouts, because a node may have to wait for a processor while the browser runs.
@@ -46,7 +47,7 @@ async function ask(method, path, data, headers) {
   return { status: answer.status(), ...(await answer.json()) };
 }
 
-/** Checks the page narrow and dark, then wide and light: nothing overflows, and axe finds no serious violation. */
+/** Checks the page narrow and dark, then wide and light: nothing overflows, and axe finds no violation. */
 async function look(name) {
   await page.waitForFunction(() => !document.querySelector("[aria-busy=true]"));
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
@@ -60,8 +61,7 @@ async function look(name) {
     const { violations } = await page.evaluate(() =>
       window.axe.run({ exclude: "tbody tr:nth-child(n+4)" }, { resultTypes: ["violations"], preload: false }),
     );
-    for (const { id, impact, nodes } of violations)
-      if (["serious", "critical"].includes(impact)) troubles.push(`${name} at ${width}: ${id}: ${nodes[0].html}`);
+    for (const { id, nodes } of violations) troubles.push(`${name} at ${width}: ${id}: ${nodes[0].html}`);
     if (
       await page.evaluate(() =>
         [...document.querySelectorAll("html, dialog")].some((each) => each.scrollWidth > each.clientWidth),
@@ -131,7 +131,8 @@ test("paging continues in both directions, and live records appear by themselves
     await button(way).click();
     await begins(offset);
   }
-  await open("topics/demo-orders?from=live");
+  await open("topics/demo-orders");
+  await button("Live tail").click();
   await see(/Live · [1-9]\d+ records/);
   await button("Pause").click();
   await see("Paused");
@@ -141,6 +142,11 @@ test("a group is reset with a preview, and that is undone", async () => {
   await open("groups");
   await see("growing");
   await look("groups");
+  await open("topics/demo-orders/groups");
+  await see(/^[\d.]+ [kM]B \([\d.]+ [kM]B with replicas\)$/);
+  const lag = page.getByRole("row", { name: "demo-billing" }).locator("[data-title=Lag]");
+  assert.match(await lag.textContent(), /^[1-9][\d,]{2,}$/);
+  await look("topic-groups");
   await page.getByRole("link", { name: "demo-billing" }).click();
   await see("joined");
   await look("group");
@@ -181,6 +187,8 @@ test("a topic is created and changed, and its records are never rendered as mark
   assert.ok(readFileSync(await download.path(), "utf8").includes(`,"'=1+1",`));
   await open("topics/-odd._?do=record&on=0:3&find=needle");
   await see("needle", page.locator("pre"));
+  await open("topics/-odd._?do=record&on=0:5");
+  await see(/^000000 +00 00 01 ff +\.\.\.\.\s*$/, dialog);
   await open("topics/-odd._?do=record&on=0:5&values=integer");
   await see(/^511$/, dialog);
   await open("topics/-odd._?do=record&on=0:4");
@@ -193,11 +201,14 @@ test("a topic is created and changed, and its records are never rendered as mark
   assert.equal((await ask("GET", "topics/-odd._/records/0:6")).value.text, '{"id":9007199254740993}');
 
   await open("topics/-odd._/settings");
+  for (const text of ["7 days", "1 GiB", "about 19.1 MiB", "no limit"]) await see(text);
   await button("Change retention.ms").click();
+  await see("The age after which segments are deleted", dialog);
   await fill("Value", "soon");
   await button("Save").click();
   await see("INVALID_CONFIG");
   await fill("Value", "1234567");
+  await see("about 20.6 minutes", dialog);
   await confirm("Save");
   await see("1234567");
   await look("settings");
@@ -212,6 +223,28 @@ test("a topic is created and changed, and its records are never rendered as mark
   await see("demo-orders");
   await page.getByText("-odd._").waitFor({ state: "detached" });
 });
+
+test("JSON folds by keyboard, and deep JSON is shown too", async () => {
+  await ask("POST", "topics", { topic: "nested", partitions: 1 });
+  await open("topics/nested");
+  await see("There are no records here");
+  for (const value of ['{"a":{"hidden":[1,{ }]},"b":"{"}', `${"[".repeat(50000)}"core"${"]".repeat(50000)}`])
+    await ask("POST", "topics/nested/records", { value });
+  const text = async () => (await dialog.locator("pre.json").textContent()).replace(/\s/g, "");
+  await open("topics/nested?do=record&on=0:0");
+  await dialog.locator("pre.json").focus();
+  for (const key of ["Tab", "ArrowDown", "ArrowLeft"]) await page.keyboard.press(key);
+  await dialog.getByText("hidden").waitFor({ state: "detached" });
+  assert.equal(await text(), '{"a":{…},"b":"{"}');
+  await page.keyboard.press("Enter");
+  await see("hidden", dialog);
+  assert.equal(await text(), '{"a":{"hidden":[1,{}]},"b":"{"}');
+  await open("topics/nested?do=record&on=0:1&find=core");
+  await see("core", dialog.locator("pre.json"));
+  await page.keyboard.press("Escape");
+});
+
+testSchemaPages({ page, dialog, open, see, button, fill, cells, confirm, ask, look, MARKUP });
 
 test("groups of any name open, and their commands keep them one word", async () => {
   for (const group of ["..", "-", `${MARKUP} a/b?c#d%2F+'$(echo)"\n東京`]) {
@@ -278,6 +311,12 @@ test("in a secured cluster a user may do what the ACLs allow, and no more", asyn
   await fill("Name", "demo-orders");
   await confirm("Add");
   await see("topic:demo-orders");
+  await button("Add an ACL").click();
+  await fill("User", "ann");
+  await dialog.getByLabel("Resource").selectOption("SUBJECT");
+  await fill("Name", "visits-value");
+  await confirm("Add");
+  await see("subject:visits-value");
   await look("security");
   await button("Log out").click();
 
@@ -295,8 +334,16 @@ test("in a secured cluster a user may do what the ACLs allow, and no more", asyn
     ["DELETE", "topics/demo-orders"],
     ["GET", "groups/demo-billing"],
     ["PUT", "security/users/admin"],
+    ["GET", "topics/demo-orders/size"],
+    ["GET", "subjects/place/versions/1"],
+    ["DELETE", "subjects/visits-value"],
   ])
     assert.equal((await ask(method, path, { value: 1, password: "mine" }, basic("ann:secret"))).status, 403, path);
+  const { subjects } = await ask("GET", "subjects", undefined, basic("ann:secret"));
+  assert.deepEqual(
+    subjects.map(({ subject }) => subject),
+    ["visits-value"],
+  );
   assert.equal((await ask("GET", "topics/demo-orders/records")).status, 403);
   assert.equal((await ask("GET", "overview", undefined, basic("ann:secret"))).history, null);
 

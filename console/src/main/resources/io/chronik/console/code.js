@@ -41,7 +41,7 @@ function partOf(text, language, { start, isCollapsed, toggled }, hit) {
     const block = language === "json" && !isContinued && end === lineEnd && blockOf(text, line, at);
     const isFolded =
       Boolean(block) && (isCollapsed && block.depth === 1) !== toggled.has(at) && !(hit >= end && hit < block.close);
-    const isBroken = end === lineEnd && !isFolded;
+    const isBroken = end === lineEnd && end < text.length && !isFolded;
     lines.push({ at, line, block, isFolded, isBroken, isCut: isContinued && at === start });
     left -= line.length + 1;
     at = isFolded ? block.close : end + Number(isBroken);

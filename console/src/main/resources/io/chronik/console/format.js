@@ -66,6 +66,9 @@ function escaped(character) {
 export const oneLine = (text) => text.replace(UNSEEN, escaped);
 export const visible = (text) => text.replace(UNSEEN, (one) => ("\n\t".includes(one) ? one : escaped(one)));
 
+/** A regular expression that matches exactly this text. */
+export const literal = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
 function quoted(word) {
   if (/^[\w@%+:,./-][\w@%+=:,./-]*$/.test(word)) return word;
   if (oneLine(word) === word) return `'${word.replaceAll("'", "'\\''")}'`;

@@ -1,6 +1,6 @@
 import { pathOf, useData, useNews } from "../api.js";
 import { Code } from "../code.js";
-import { bytes, chronik, count, oneLine, time } from "../format.js";
+import { bytes, chronik, count, literal, oneLine, time } from "../format.js";
 import { Choice, Dialog, Form, Opener, UrlField } from "../forms.js";
 import { Button, Command, Copy, Facts, Loaded, Notice, Row, Soft, Table, Toned } from "../parts.js";
 import { asJson, hexDump, hexPreview, read, readingOf, READINGS } from "../payload.js";
@@ -20,8 +20,7 @@ export const useRecord = (topic, at, raw) =>
 function hitsOf(text, wanted) {
   const hits = [];
   if (!wanted) return hits;
-  for (const hit of text.matchAll(new RegExp(wanted.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"), "gi")))
-    if (hits.push(hit.index) === MAX_HITS) break;
+  for (const hit of text.matchAll(new RegExp(literal(wanted), "gi"))) if (hits.push(hit.index) === MAX_HITS) break;
   return hits;
 }
 

@@ -17,8 +17,12 @@ const EXAMPLES = {
   JSON: '{\n  "type": "object",\n  "properties": { "id": { "type": "integer" } }\n}',
 };
 
-const formatOf = (file) =>
-  file.name.endsWith(".proto") ? "PROTOBUF" : file.name.endsWith(".avsc") ? "AVRO" : undefined;
+/** Undefined if neither the name nor the text of the file shows its format. */
+function formatOf(name, text) {
+  if (name.endsWith(".proto")) return "PROTOBUF";
+  if (name.endsWith(".avsc")) return "AVRO";
+  return /"(\$schema|properties)"\s*:/.test(text) ? "JSON" : undefined;
+}
 
 const Verdict = ({ compatible, problems, warnings }) => [
   compatible
@@ -28,7 +32,7 @@ const Verdict = ({ compatible, problems, warnings }) => [
     Table("Problems", problems.slice(0, MAX_PROBLEMS), [
       ["Version", ({ version }) => version, "number"],
       ["Field", ({ path }) => code(oneLine(path)), "wrap"],
-      ["Reason", ({ reason }) => reason, "wrap"],
+      ["Reason", ({ reason }) => reason.replace(/^[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1)), "wrap"],
       ["Fix", ({ fix }) => fix, "wrap"],
     ]),
   warnings.map((warning) => Notice("warn", oneLine(warning))),
@@ -79,8 +83,9 @@ export const Register = view(({ subject: fixed, like, suggested }) => {
   });
   const loading = useWork(async (file) => {
     if (file.size > MAX_FILE_BYTES) throw new Error(`${file.name} is too large: a schema can have 1 MiB`);
-    set("schema", await file.text());
-    set("schemaType", formatOf(file) ?? schemaType);
+    const text = await file.text();
+    set("schema", text);
+    set("schemaType", formatOf(file.name, text) ?? schemaType);
   });
   const actions = useRef();
   useLayoutEffect(() => {
@@ -114,7 +119,7 @@ export const Register = view(({ subject: fixed, like, suggested }) => {
           subject || "SUBJECT",
           FILES[schemaType],
           ["-t", schemaType.toLowerCase()],
-          references.map((each) => `--reference=${each.name}=${each.subject}:${each.version}`),
+          references.map((each) => ["-r", `${each.name || "NAME"}=${each.subject || "SUBJECT"}:${each.version}`]),
           normalize && "--normalize",
         ),
       ),

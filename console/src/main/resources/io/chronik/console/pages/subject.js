@@ -1,6 +1,6 @@
 import { change, pathOf, useData } from "../api.js";
 import { Code } from "../code.js";
-import { chronik, count, oneLine } from "../format.js";
+import { chronik, count, literal, oneLine } from "../format.js";
 import { Action, Check, Choice, Dialog, Field, needs, Opener, useFields } from "../forms.js";
 import { Command, Copy, Facts, Loaded, Notice, Pager, Row, Soft, Stack, Table, Tabs, Toned } from "../parts.js";
 import { asJson } from "../payload.js";
@@ -87,7 +87,7 @@ const Versions = view(({ name, query, session, subject }) => {
       ]),
       Pager(total, query),
     ]),
-    Command(chronik("schema list", null, "--versions", "--deleted")),
+    Command(chronik("schema list", literal(name), "--versions", "--deleted")),
   );
 });
 

@@ -388,6 +388,7 @@ class ConsoleRoutesTest {
         try (NodeProcess guarded = NodeProcess.in(directory.resolve("guarded"))
                 .arguments("--seed", seed.toString())
                 .set("chronik.console", "read-only")
+                .set("chronik.registry.enable", "false")
                 .set("chronik.http.trusted.proxies", "127.0.0.1")
                 .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .set("super.users", "User:ann")
@@ -415,6 +416,8 @@ class ConsoleRoutesTest {
 
             assertThat(ann.get("topics/seeded/records").findValuesAsText("text"))
                     .containsExactly("first");
+            assertThat(ann.get("subjects").get("enabled").asBoolean()).isFalse();
+            assertThat(ann.ask("GET", "subjects/any", "").body()).contains("chronik.registry.enable=false");
             Http bob = nobody.with(
                     "Authorization", "Basic " + Base64.getEncoder().encodeToString("bob:other".getBytes(UTF_8)));
             assertThat(bob.ask("GET", "topics/seeded/records", "").status()).isEqualTo(403);
