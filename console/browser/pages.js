@@ -100,6 +100,7 @@ test("the keyboard leads to a record, and its URL leads back there", async () =>
   await look("messages");
   await cells("Offset").getByRole("link").first().press("Enter");
   await dialog.getByLabel("Find").fill("DECL");
+  await page.waitForURL(/find=DECL/);
   await page.reload();
   assert.equal(await page.locator("mark").textContent(), "decl");
   await look("record");
