@@ -44,17 +44,17 @@ final class LargeRegistry {
     }
 
     private Measured measure(BrokerProcess broker) {
-        double emptyStartSeconds = awaitMetadata(broker);
+        awaitMetadata(broker);
         long emptyHeapBytes = ManyPartitions.liveHeapBytes(broker.pid());
         double fillSeconds = secondsSince(System.nanoTime(), this::fill);
         broker.kill();
         broker.restart();
-        awaitMetadata(broker);
+        double startSeconds = awaitMetadata(broker);
         double firstReadSeconds = secondsSince(broker.startedNs(), this::awaitNewest);
         if (registry.get("/subjects").size() != SUBJECTS) throw new IllegalStateException("subjects are missing");
         readAtRandom(WARM_UP_SECONDS);
         Histogram latencies = readAtRandom(READ_SECONDS);
-        return Measured.of(RegistryCases.LOAD_SECONDS, firstReadSeconds - emptyStartSeconds)
+        return Measured.of(RegistryCases.LOAD_SECONDS, firstReadSeconds - startSeconds)
                 .with(RegistryCases.FIRST_READ_SECONDS, firstReadSeconds)
                 .with(Metric.RESIDENT_MB, broker.figures().residentBytes() / 1e6)
                 .with(RegistryCases.HEAP_MB, (ManyPartitions.liveHeapBytes(broker.pid()) - emptyHeapBytes) / 1e6)

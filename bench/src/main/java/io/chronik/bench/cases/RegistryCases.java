@@ -19,7 +19,7 @@ public final class RegistryCases {
     public static final String ID_CHECK = "registry-validate-id";
     public static final String PAYLOAD_CHECK = "registry-validate-payload";
 
-    /// How much longer it takes from the launch to the first schema than a start without schemas takes.
+    /// From the node's first Metadata response to its first schema. The first request is what loads the registry.
     public static final String LOAD_SECONDS = "loadSeconds";
 
     public static final String FIRST_READ_SECONDS = "firstReadSeconds";

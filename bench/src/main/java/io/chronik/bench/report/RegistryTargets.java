@@ -15,7 +15,7 @@ final class RegistryTargets {
 
     static void addTo(List<TargetRow> rows) {
         large(rows, "read by id over 4 connections, p99 ms", Metric.P99_MS, atMost(5));
-        large(rows, "loaded after kill -9, s more than an empty start", RegistryCases.LOAD_SECONDS, atMost(2));
+        large(rows, "loaded by the first read after kill -9, s", RegistryCases.LOAD_SECONDS, atMost(2));
         large(rows, "from the launch to the first read, s", RegistryCases.FIRST_READ_SECONDS, TOLD);
         large(rows, "live heap, MB more than an empty node", RegistryCases.HEAP_MB, atMost(200));
         large(rows, "resident memory of the node, MB", Metric.RESIDENT_MB, TOLD);
