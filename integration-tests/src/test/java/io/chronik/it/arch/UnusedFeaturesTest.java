@@ -30,6 +30,7 @@ class UnusedFeaturesTest {
         Path classLog = directory.resolve("classes");
         try (NodeProcess node = NodeProcess.in(directory.resolve("node"))
                 .environment("CHRONIK_CLASS_ARCHIVE", "off")
+                .jvm("-XX:AOTMode=off")
                 .jvm("-Xlog:class+load:file=" + classLog)
                 .start()) {
             assertThat(featureClasses(classLog))

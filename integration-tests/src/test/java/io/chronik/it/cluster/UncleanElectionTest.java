@@ -55,7 +55,7 @@ class UncleanElectionTest extends ClusterTestBase {
         cluster.ids().forEach(id -> cluster.node(id).terminate());
         ReplicaFiles.assertIdentical(cluster, topic, 0, List.of(leader, other));
         assertThat(cluster.node(leader).logLines())
-                .as("the former leader says what it gives up")
-                .anyMatch(line -> line.contains(topic) && line.contains("lost"));
+                .as("the former leader logs the records that it loses")
+                .anyMatch(line -> line.contains(topic) && line.contains("may have been committed"));
     }
 }

@@ -93,9 +93,9 @@ class ClientExamplesTest {
     /// The Go example needs no such check: it is built from its own `go.mod`.
     @Test
     void theExamplesNameTheClientVersionsThatAreTested() throws IOException {
-        assertThat(OtherClients.SCRIPTS.resolve("python/requirements.txt"))
-                .content()
-                .contains(example("python/requirements.txt"));
+        String tested = Files.readString(OtherClients.SCRIPTS.resolve("python/requirements.txt"));
+        String withoutExtras = tested.replaceAll("\\[[^]]*]", "");
+        assertThat(withoutExtras).contains(example("python/requirements.txt"));
         String kafkajs = example("javascript/package.json").replaceFirst("(?s).*(\"kafkajs\": \"[^\"]+\").*", "$1");
         assertThat(OtherClients.SCRIPTS.resolve("js/package.json")).content().contains(kafkajs);
     }
