@@ -1,6 +1,7 @@
 package io.chronik.security.acl;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.server.authorization.Permission;
@@ -57,6 +58,14 @@ public record AuthorizationState(String mode, boolean enabled, boolean exemptsAn
         return exemptsAnonymous && protocol == SecurityProtocol.PLAINTEXT && principal.equals(KafkaPrincipal.ANONYMOUS);
     }
 
+    /// Whether `permission` on the resource `name` also needs CLUSTER_ACTION on the cluster. The schema registry's
+    /// topic holds all subjects, so READ on all topics must not be enough to read it.
+    public static boolean needsClusterAction(Permission permission, String name) {
+        return permission.type() == ResourceType.TOPIC
+                && permission.operation() == AclOperation.READ
+                && name.equals(InternalTopics.SCHEMAS);
+    }
+
     /// Decides about `permission` on the resource `name` for a client at the address `host`, and gives the reason.
     public AclPolicy.Verdict explain(
             KafkaPrincipal principal, SecurityProtocol protocol, String host, Permission permission, String name) {
@@ -70,6 +79,13 @@ public record AuthorizationState(String mode, boolean enabled, boolean exemptsAn
             if (onCluster.allowed()) return onCluster;
         }
         AclPolicy.Verdict verdict = policy.decide(principal, host, permission.operation(), permission.type(), name);
+        if (verdict.allowed() && needsClusterAction(permission, name)) {
+            AclPolicy.Verdict action = policy.decide(
+                    principal, host, AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
+            if (!action.allowed())
+                return new AclPolicy.Verdict(
+                        false, "reading this topic also needs CLUSTER_ACTION on the cluster: " + action.rule());
+        }
         if (verdict.allowed() || permission.operation() != AclOperation.IDEMPOTENT_WRITE) return verdict;
         // WRITE on any topic implies it (KIP-679), and is what most producers rely on.
         AclPolicy.Verdict write = policy.decideAny(principal, host, AclOperation.WRITE, ResourceType.TOPIC);

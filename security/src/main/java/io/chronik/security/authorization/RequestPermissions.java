@@ -1,6 +1,7 @@
 package io.chronik.security.authorization;
 
 import io.chronik.security.acl.AclAuthorizer;
+import io.chronik.security.acl.AuthorizationState;
 import io.chronik.security.audit.AuditLog;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.ResourcePermission;
@@ -50,8 +51,10 @@ record RequestPermissions(
 
     private boolean decide(ResourcePermission requested) {
         if (isExempt()) return true;
+        if (AuthorizationState.needsClusterAction(requested.permission(), requested.name())
+                && !allowsOnCluster(AclOperation.CLUSTER_ACTION)) return false;
         AclOperation wider = requested.permission().orOnCluster();
-        return (wider != null && acls.allows(context(), wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME))
+        return (wider != null && allowsOnCluster(wider))
                 || acls.allows(
                         context(),
                         requested.permission().operation(),
@@ -62,6 +65,10 @@ record RequestPermissions(
     @Override
     public boolean isAllowedOnAny(ResourceType type, AclOperation operation) {
         return isExempt() || acls.allowsAny(context(), operation, type);
+    }
+
+    private boolean allowsOnCluster(AclOperation operation) {
+        return acls.allows(context(), operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
     }
 
     private boolean isExempt() {

@@ -8,6 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.security.audit.AuditLog;
@@ -213,6 +214,29 @@ class RequestAuthorizerTest {
         apply(new SecurityCommand.RemoveAcls(List.of(rule)));
         // Then
         assertThat(authorizer.of(fetch())).rejects("mine");
+    }
+
+    @Test
+    void readingTheSchemaTopicAlsoNeedsClusterAction() {
+        // Given
+        AclBinding allTopics = allow(AclOperation.READ, "*");
+        apply(new SecurityCommand.AddAcls(List.of(allTopics)));
+        // Then
+        assertThat(authorizer.of(fetch())).accepts("orders").rejects(InternalTopics.SCHEMAS);
+        assertThat(lines.list.getLast().getKeyValuePairs())
+                .extracting(pair -> pair.key + "=" + pair.value)
+                .contains(
+                        "rule=reading this topic also needs CLUSTER_ACTION on the cluster: no ACL matches the resource");
+        // When
+        apply(new SecurityCommand.AddAcls(List.of(new AclBinding(
+                new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
+                new AccessControlEntry("User:ANONYMOUS", "*", AclOperation.CLUSTER_ACTION, AclPermissionType.ALLOW)))));
+        // Then
+        assertThat(authorizer.of(fetch())).accepts(InternalTopics.SCHEMAS);
+        // When
+        apply(new SecurityCommand.RemoveAcls(List.of(allTopics)));
+        // Then
+        assertThat(authorizer.of(fetch())).rejects(InternalTopics.SCHEMAS);
     }
 
     @Test
