@@ -8,6 +8,7 @@ import io.chronik.registry.state.CompatibilityLevel;
 import io.chronik.registry.state.Config;
 import io.chronik.registry.state.ConfigKey;
 import io.chronik.registry.state.Schema;
+import io.chronik.registry.state.SchemaContent;
 import io.chronik.registry.state.Version;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
@@ -23,6 +24,12 @@ import java.util.stream.Stream;
 
 /// The comparison of a candidate with versions of its subject, at the subject's compatibility level.
 final class Compatibility {
+    /// Replaces the findings of a comparison, which can name the fields of any referenced schema.
+    private static final Incompatibility WITHHELD = new Incompatibility(
+            "schema",
+            "the details are not shown, because the schemas refer to a subject that you may not read",
+            "Ask for the permission READ on all referenced subjects");
+
     private record Problem(int version, CompatibilityCheck.Direction direction, Incompatibility cause) {
         String message() {
             return "Not " + direction.name().toLowerCase(Locale.ROOT) + " compatible with version " + version + ": "
@@ -130,16 +137,30 @@ final class Compatibility {
         }
         try {
             SchemaSource oldSource = exchange.state().source(old);
+            boolean showsDetails = mayReadReferences(old.content())
+                    && mayReadReferences(candidate.request().content());
             for (CompatibilityCheck.Direction direction : config.level().directions()) {
                 CompatibilityCheck check = new CompatibilityCheck(direction, config.isLenient());
                 CompatibilityReport report =
                         exchange.schemas().compare(candidate.source(), candidate.parsed(), oldSource, check);
-                report.problems().forEach(cause -> problems.add(new Problem(number, direction, cause)));
-                report.warnings().forEach(text -> warnings.add("Compared with version " + number + ": " + text));
+                if (showsDetails) {
+                    report.problems().forEach(cause -> problems.add(new Problem(number, direction, cause)));
+                    report.warnings().forEach(text -> warnings.add("Compared with version " + number + ": " + text));
+                } else if (!report.problems().isEmpty()) {
+                    problems.add(new Problem(number, direction, WITHHELD));
+                } else if (!report.warnings().isEmpty()) {
+                    warnings.add("Compared with version " + number + ": " + WITHHELD.reason() + ".");
+                }
             }
         } catch (InvalidSchemaException e) {
             addIncomparable(number, "the old schema cannot be parsed: " + e.getMessage());
         }
+    }
+
+    private boolean mayReadReferences(SchemaContent content) throws InvalidSchemaException {
+        return content.references().isEmpty()
+                || exchange.state().referencedSubjects(exchange.subject().context(), content).stream()
+                        .allMatch(subject -> exchange.permissions().allows(Access.READ, subject.qualified()));
     }
 
     private void addIncomparable(int number, String reason) {

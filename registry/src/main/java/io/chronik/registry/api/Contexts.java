@@ -2,9 +2,11 @@ package io.chronik.registry.api;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.chronik.registry.state.Change;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.schemas.protocol.RegistryResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -20,9 +22,24 @@ final class Contexts {
                 .filter(context -> !context.equals(SubjectName.DEFAULT_CONTEXT))
                 .filter(context -> subjects(exchange.state(), context).anyMatch(exchange::allows));
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
-        exchange.page(Stream.concat(Stream.of(SubjectName.DEFAULT_CONTEXT), others))
+        String prefix = exchange.request().parameter("contextPrefix").orElse("");
+        exchange.page(Stream.concat(Stream.of(SubjectName.DEFAULT_CONTEXT), others)
+                        .filter(context -> context.startsWith(prefix)))
                 .forEachOrdered(json::add);
         return Decision.reply(json);
+    }
+
+    /// Raises the context's last id, and never lowers it. It changes no schema, so every mode allows it.
+    static Decision reserveIds(Exchange exchange) {
+        SubjectName scope = exchange.scope();
+        RegistryLimits.checkSubjectOrContext(scope);
+        int requested = RequestBody.parse(exchange.request().body(), ErrorCode.UNPROCESSABLE)
+                .integer("maxId");
+        if (requested < 1) throw ErrorCode.UNPROCESSABLE.because("The field 'maxId' must be a positive integer.");
+        int last = exchange.state().lastId(scope.context());
+        return Decision.write(
+                requested > last ? List.of(new Change.SetLastId(scope.context(), requested)) : List.of(),
+                JsonNodeFactory.instance.objectNode().put("maxId", Math.max(requested, last)));
     }
 
     /// The context's last id stays, so its ids are not given again if it comes back.

@@ -73,6 +73,7 @@ public final class RegistryApi {
             case VERSIONS_BY_ID -> SchemaReads.versionsById(exchange);
             case SCHEMA_BY_GUID -> SchemaReads.byGuid(exchange);
             case IDS_BY_GUID -> SchemaReads.idsByGuid(exchange);
+            case RESERVE_IDS -> Contexts.reserveIds(exchange);
             case LIST_SUBJECTS -> SubjectReads.list(exchange);
             case LIST_VERSIONS -> SubjectReads.versions(exchange);
             case GET_VERSION -> SubjectReads.version(exchange);

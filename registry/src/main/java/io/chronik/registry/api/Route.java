@@ -42,6 +42,11 @@ public enum Route {
             Scope.FILTERED,
             Access.DESCRIBE,
             "List the ids of a schema in all contexts"),
+    RESERVE_IDS(
+            "PUT /schemas/max-id",
+            Scope.GLOBAL,
+            Access.ALTER_CONFIGS,
+            "Reserve the ids up to the body's maxId, so that new schemas get higher ones"),
 
     LIST_SUBJECTS(
             "GET /subjects?subjectPrefix&deleted&deletedOnly&offset&limit",
@@ -130,7 +135,7 @@ public enum Route {
     DELETE_MODE(
             "DELETE /mode/{subject}", Scope.SUBJECT, Access.ALTER_CONFIGS, "Remove the mode of a subject or a context"),
 
-    LIST_CONTEXTS("GET /contexts?offset&limit", Scope.FILTERED, Access.DESCRIBE, "List contexts"),
+    LIST_CONTEXTS("GET /contexts?contextPrefix&offset&limit", Scope.FILTERED, Access.DESCRIBE, "List contexts"),
     DELETE_CONTEXT(
             "DELETE /contexts/{context}",
             Scope.GLOBAL,
@@ -153,6 +158,7 @@ public enum Route {
     public record Parameter(String name) {
         public String description() {
             return switch (name) {
+                case "contextPrefix" -> "the start of the contexts to list, with the leading dot";
                 case "defaultToGlobal" -> "true returns the value that applies, even if it is inherited";
                 case "deleted" -> "true includes soft-deleted versions";
                 case "deletedOnly" -> "true lists only what is soft-deleted";

@@ -16,6 +16,8 @@ final class SchemaImport {
     private SchemaImport() {}
 
     static Decision decide(Exchange exchange, SchemaRequest request) {
+        // Subjects share their ids. Choosing one could use up all others, or give a deleted id a new meaning.
+        exchange.authorize(Access.ALTER_CONFIGS, SubjectName.GLOBAL);
         SubjectName subject = exchange.subject();
         Candidate candidate = Candidate.parse(exchange, request, false);
         int id = request.body().integer("id");

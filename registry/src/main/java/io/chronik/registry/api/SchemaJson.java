@@ -9,7 +9,9 @@ import io.chronik.registry.state.SubjectName;
 import io.chronik.registry.state.Version;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.SchemaReference;
+import io.chronik.schemas.SchemaType;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// Writes schemas and versions as the API returns them.
 final class SchemaJson {
@@ -42,11 +44,7 @@ final class SchemaJson {
                 .objectNode()
                 .put("guid", schema.guid().toString())
                 .put("schemaType", content.type().name());
-        boolean qualify = !schema.context().equals(clientContext)
-                || exchange.request()
-                        .parameter("referenceFormat")
-                        .filter("qualified"::equalsIgnoreCase)
-                        .isPresent();
+        boolean qualify = !schema.context().equals(clientContext) || asksForQualifiedReferences(exchange);
         for (SchemaReference reference : content.references()) {
             String subject = qualify && !SubjectName.isQualified(reference.subject())
                     ? new SubjectName(schema.context(), reference.subject()).qualified()
@@ -62,11 +60,24 @@ final class SchemaJson {
         return json.put("schema", text(exchange, schema));
     }
 
+    /// The Python client spells it `reference_format`.
+    private static boolean asksForQualifiedReferences(Exchange exchange) {
+        return Stream.of("referenceFormat", "reference_format")
+                .flatMap(name -> exchange.request().parameter(name).stream())
+                .anyMatch("qualified"::equalsIgnoreCase);
+    }
+
     /// The stored text, unless the parameter `format` names another form that the schema's type has.
     static String text(Exchange exchange, Schema schema) {
         String format = exchange.request().parameter("format").orElse("");
         if (format.isEmpty()) return schema.content().text();
         try {
+            // This form contains the schemas that it refers to.
+            if (format.equalsIgnoreCase("resolved") && schema.content().type() == SchemaType.AVRO) {
+                exchange.state()
+                        .referencedSubjects(schema.context(), schema.content())
+                        .forEach(subject -> exchange.authorize(Access.READ, subject));
+            }
             return exchange.schemas()
                     .get(exchange.state(), schema)
                     .formatted(format.toLowerCase(Locale.ROOT))

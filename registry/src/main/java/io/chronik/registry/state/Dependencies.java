@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /// Collects the direct and indirect references of a schema, each name once and after those that it refers to.
@@ -26,6 +27,7 @@ final class Dependencies {
     private final Map<String, SubjectVersion> direct = new HashMap<>();
     private final Set<String> visited = new HashSet<>();
     private final List<SchemaSource.Dependency> found = new ArrayList<>();
+    private final Set<SubjectName> subjects = new TreeSet<>();
 
     private Dependencies(Function<SubjectVersion, Optional<Schema>> schemas, SchemaType type) {
         this.schemas = schemas;
@@ -35,13 +37,25 @@ final class Dependencies {
     static List<SchemaSource.Dependency> of(
             Function<SubjectVersion, Optional<Schema>> schemas, String context, SchemaContent content)
             throws InvalidSchemaException {
-        if (content.references().isEmpty()) return List.of();
+        return content.references().isEmpty() ? List.of() : collect(schemas, context, content).found;
+    }
+
+    /// The subjects that the dependencies are versions of, in order.
+    static Set<SubjectName> subjectsOf(
+            Function<SubjectVersion, Optional<Schema>> schemas, String context, SchemaContent content)
+            throws InvalidSchemaException {
+        return collect(schemas, context, content).subjects;
+    }
+
+    private static Dependencies collect(
+            Function<SubjectVersion, Optional<Schema>> schemas, String context, SchemaContent content)
+            throws InvalidSchemaException {
         Dependencies dependencies = new Dependencies(schemas, content.type());
         for (SchemaReference reference : content.references()) {
             dependencies.direct.putIfAbsent(reference.name(), SubjectVersion.of(reference, context));
         }
         for (SchemaReference reference : content.references()) dependencies.visit(reference, context, 1);
-        return dependencies.found;
+        return dependencies;
     }
 
     private void visit(SchemaReference reference, String context, int depth) throws InvalidSchemaException {
@@ -51,7 +65,9 @@ final class Dependencies {
         if (visited.size() > SchemaLimits.MAX_DEPENDENCIES) {
             throw tooMany(name, SchemaLimits.MAX_DEPENDENCIES + " direct and indirect references");
         }
-        Schema schema = resolve(name, direct.getOrDefault(name, SubjectVersion.of(reference, context)));
+        SubjectVersion target = direct.getOrDefault(name, SubjectVersion.of(reference, context));
+        Schema schema = resolve(name, target);
+        subjects.add(target.subject());
         for (SchemaReference next : schema.content().references()) visit(next, schema.context(), depth + 1);
         found.add(new SchemaSource.Dependency(name, schema.content().text()));
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -133,6 +134,11 @@ public final class RegistryState {
     /// Like [#source(Schema)], for a schema that need not be registered.
     public SchemaSource source(String context, SchemaContent content) throws InvalidSchemaException {
         return new SchemaSource(content.type(), content.text(), Dependencies.of(this::schemaOf, context, content));
+    }
+
+    /// The subjects from which [#source(String, SchemaContent)] takes texts.
+    public Set<SubjectName> referencedSubjects(String context, SchemaContent content) throws InvalidSchemaException {
+        return Dependencies.subjectsOf(this::schemaOf, context, content);
     }
 
     /// The subjects that have a version that is not soft-deleted.

@@ -62,10 +62,10 @@ final class BatchScan {
     }
 
     /// Whether the batch is certainly valid, as far as an event loop can afford to find out: it parses no schema,
-    /// decompresses little, and stops at the first violation.
+    /// searches few versions, decompresses little, and stops at the first violation.
     boolean passesQuickly(ByteBuffer batch, RegistryState state) {
-        return !keys.needsParsedSchema()
-                && !values.needsParsedSchema()
+        return keys.isQuick(state)
+                && values.isQuick(state)
                 && scan(batch, state, Effort.QUICK).isEmpty();
     }
 

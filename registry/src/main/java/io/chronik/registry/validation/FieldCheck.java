@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// Validates the keys, or the values, of one batch against one state of the registry. It remembers the last schema,
 /// which nearly always is that of the next record too. Used by one thread.
 final class FieldCheck {
+    /// Each record whose schema differs from the previous one's costs a search of the subject's versions.
+    static final int MAX_QUICK_VERSIONS = 100;
+
     /// What a topic requires of its keys or values.
     ///
     /// @param part `key` or `value`
@@ -35,6 +38,14 @@ final class FieldCheck {
         /// Whether schemas must be parsed, and their codecs run. Neither belongs on an event loop.
         boolean needsParsedSchema() {
             return rule.level() == Level.PAYLOAD || (rule.level() == Level.ID && rule.strategy() != Strategy.TOPIC);
+        }
+
+        /// Whether an event loop can afford the check.
+        boolean isQuick(RegistryState state) {
+            if (rule.level() == Level.OFF) return true;
+            if (needsParsedSchema()) return false;
+            SubjectName subject = state.resolveAlias(new SubjectName(context, topicSubject()));
+            return state.subject(subject).versions().size() <= MAX_QUICK_VERSIONS;
         }
     }
 
@@ -110,10 +121,21 @@ final class FieldCheck {
         if (last != null && last.id.equals(id)) return last;
         Schema schema = switch (id) {
             case SchemaId.Id(int number) -> state.schema(contextOfIds(), number);
-            case SchemaId.Guid(var guid) -> state.schema(guid);
+            case SchemaId.Guid(var guid) -> findByGuid(guid);
         };
         last = schema == null ? null : new KnownSchema(id, schema);
         return last;
+    }
+
+    /// Schemas in several contexts can share a GUID, and still refer to different schemas, each in its own context.
+    /// That matters only once they are parsed.
+    private @Nullable Schema findByGuid(UUID guid) {
+        if (!required.needsParsedSchema()) return state.schema(guid);
+        String context = contextOfIds();
+        Optional<Schema> local = state.schemas(guid)
+                .filter(schema -> schema.context().equals(context))
+                .findFirst();
+        return local.isPresent() ? local.get() : state.schema(guid);
     }
 
     /// An alias can lead to another context, which has ids of its own.

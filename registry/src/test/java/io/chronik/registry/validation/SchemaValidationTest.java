@@ -11,6 +11,7 @@ import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.config.SchemaValidationConfig;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.wire.WireFormat;
 import java.nio.ByteBuffer;
@@ -176,6 +177,50 @@ class SchemaValidationTest {
         assertThat(rejected.orElseThrow().recordErrors())
                 .map(RecordError::batchIndex)
                 .containsExactly(1);
+    }
+
+    @Test
+    void aGuidThatSeveralContextsShareMeansTheSchemaInTheTopicsContext() {
+        // Given
+        configure(Map.of(VALUES, "payload", "chronik.schema.validation.context", ".staging"));
+        registry.register("order", AVRO, ORDER.replace("string", "int"));
+        registry.register(":.staging:order", AVRO, ORDER);
+        String body = """
+                {"schema":"{\\"type\\":\\"record\\",\\"name\\":\\"Sale\\",\
+                \\"fields\\":[{\\"name\\":\\"order\\",\\"type\\":\\"shop.Order\\"}]}",\
+                "references":[{"name":"shop.Order","subject":"order","version":1}]}""";
+        for (String subject : List.of("sales-value", ":.staging:orders-value")) {
+            registry.call(
+                    RegistryRequest.of("POST", "subjects", subject, "versions").withBody(body));
+        }
+        byte[] header = guidHeader(registry.catchUp().join().lastId("."));
+
+        // When
+        Optional<Rejected> rejected = check(batch(withHeader(header, PAYLOAD), withHeader(header, TRUNCATED)));
+
+        // Then
+        assertThat(rejected.orElseThrow().recordErrors())
+                .map(RecordError::batchIndex)
+                .containsExactly(1);
+    }
+
+    @Test
+    void aSubjectWithManyVersionsIsNotSearchedOnTheEventLoop() {
+        // Given
+        Map<String, String> settings = Map.of(VALUES, "id");
+        configure(settings);
+        BatchScan scan = new BatchScan("orders", SchemaValidationConfig.of(settings), registry.parsedSchemas());
+        ByteBuffer batch = batch(value(id, PAYLOAD));
+        assertThat(scan.passesQuickly(batch, registry.catchUp().join())).isTrue();
+
+        // When
+        for (int i = 0; i < FieldCheck.MAX_QUICK_VERSIONS; i++) {
+            registry.register("orders-value", AVRO, ORDER.replace("\"fields\"", "\"doc\":\"" + i + "\",\"fields\""));
+        }
+
+        // Then
+        assertThat(scan.passesQuickly(batch, registry.catchUp().join())).isFalse();
+        assertThat(check(batch)).isEmpty();
     }
 
     @Test
