@@ -5,13 +5,19 @@ import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.SchemaReference;
 import io.chronik.schemas.SchemaSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Fetches the direct and indirect references of a schema, within the limits of [SchemaLimits].
+///
+/// As in the registry, where two references have the same name, the schema's own wins over an indirect one, and
+/// otherwise the first.
 final class ReferenceResolver {
     private final RegistryClient client;
+    private final Map<String, SchemaReference> direct = new HashMap<>();
     private final Set<String> seenNames = new HashSet<>();
     private final List<SchemaSource.Dependency> dependencies = new ArrayList<>();
     private long totalChars;
@@ -22,6 +28,8 @@ final class ReferenceResolver {
 
     static SchemaSource resolve(RegistryClient client, String subject, SchemaDefinition definition) {
         ReferenceResolver resolver = new ReferenceResolver(client);
+        for (SchemaReference reference : definition.references())
+            resolver.direct.putIfAbsent(reference.name(), qualified(reference, subject));
         resolver.addReferencesOf(subject, definition);
         return new SchemaSource(definition.type(), definition.text(), resolver.dependencies);
     }
@@ -32,17 +40,22 @@ final class ReferenceResolver {
             if (seenNames.size() > SchemaLimits.MAX_DEPENDENCIES || totalChars > SchemaLimits.MAX_TOTAL_BYTES)
                 throw new Failure("the schema's references exceed the limit of " + SchemaLimits.MAX_DEPENDENCIES
                         + " schemas or " + SchemaLimits.MAX_TOTAL_BYTES + " bytes");
-            String referenced = Subjects.resolve(reference.subject(), subject);
-            SchemaDefinition dependency = fetch(referenced, reference);
+            SchemaReference chosen = direct.getOrDefault(reference.name(), qualified(reference, subject));
+            SchemaDefinition dependency = fetch(chosen);
             totalChars += dependency.text().length();
-            addReferencesOf(referenced, dependency);
+            addReferencesOf(chosen.subject(), dependency);
             dependencies.add(new SchemaSource.Dependency(reference.name(), dependency.text()));
         }
     }
 
-    private SchemaDefinition fetch(String subject, SchemaReference reference) {
+    private static SchemaReference qualified(SchemaReference reference, String referrer) {
+        return new SchemaReference(
+                reference.name(), Subjects.resolve(reference.subject(), referrer), reference.version());
+    }
+
+    private SchemaDefinition fetch(SchemaReference reference) {
         try {
-            return client.version(subject, Integer.toString(reference.version()), true)
+            return client.version(reference.subject(), Integer.toString(reference.version()), true)
                     .definition();
         } catch (Failure e) {
             throw new Failure("reference " + reference.name() + ": " + e.getMessage(), e);

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /// The REST API of a schema registry, Chronik's or another. It has no state of its own. Every method throws a
 /// [Failure], whose cause is a [RegistryError] if the registry responded.
@@ -108,6 +109,34 @@ public final class RegistryClient {
     /// The schema of a record whose producer may or may not have used `subject`.
     SchemaDefinition schemaUsedFor(SchemaId id, String subject) {
         return RegistryCalls.ifFound(() -> schema(id, subject)).orElseGet(() -> schema(id, ""));
+    }
+
+    /// The highest id that a context has ever had; empty if the registry does not tell.
+    ///
+    /// @param context a prefix such as `:.staging:`; empty for the default context
+    /// @param knownId the id of any schema in that context
+    public Optional<Integer> maxId(String context, int knownId) {
+        RegistryRequest request =
+                get("schemas", "ids", Integer.toString(knownId)).withParameter("fetchMaxId", "true");
+        try {
+            return calls.call(
+                    context.isEmpty() ? request : request.withParameter("subject", context),
+                    body -> JsonObject.parse(body)
+                            .number("maxId", -1, Integer.MAX_VALUE)
+                            .map(Long::intValue));
+        } catch (Failure e) {
+            if (Stream.of(400, 403, 404, 405, 422, 501).anyMatch(status -> RegistryError.hasStatus(e, status)))
+                return Optional.empty();
+            throw e;
+        }
+    }
+
+    /// Makes a context assign only ids above `maxId`. Only Chronik's registry has this call.
+    public void reserveIds(String context, int maxId) {
+        RegistryRequest request = context.isEmpty()
+                ? RegistryRequest.of("PUT", "schemas", "max-id")
+                : RegistryRequest.of("PUT", "contexts", context, "schemas", "max-id");
+        calls.call(request.withBody(Json.line(Map.of("maxId", maxId))));
     }
 
     /// The ids of the schemas that refer to this version.

@@ -18,6 +18,13 @@ record ImportReport(boolean dryRun, List<Row> changes, int unchanged, List<Confl
             return switch (change) {
                 case Change.Add(SchemaVersion version) -> of(version.deleted() ? "add-deleted" : "add", version);
                 case Change.SoftDelete(SchemaVersion version) -> of("soft-delete", version);
+                case Change.ReserveIds(String context, int maxId) ->
+                    new Row(
+                            "reserve-ids",
+                            context.isEmpty() ? ":.:" : context,
+                            Optional.empty(),
+                            Optional.of(maxId),
+                            Optional.empty());
                 case Change.SetConfig(String subject, Optional<String> json) -> of("config", subject, json);
                 case Change.SetMode(String subject, Optional<String> mode) -> of("mode", subject, mode);
             };

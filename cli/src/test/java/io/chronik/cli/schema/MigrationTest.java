@@ -131,6 +131,36 @@ class MigrationTest {
         assertThat(target.history("a-invoice")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", ":.eu:"})
+    void anIdThatTheSourceHasDeletedIsNotAssignedAgain(String context) {
+        register(source, context + "kept", "Kept");
+        register(source, context + "gone", "Gone");
+        source.delete(context + "gone", Optional.empty(), true);
+
+        assertThat(importAll(false).conflicts()).isEmpty();
+
+        assertThat(importAll(false).changes()).isEmpty();
+        assertThat(register(target, context + "new", "New").id()).isEqualTo(3);
+    }
+
+    @Test
+    void theIdsOfASkippedSubjectAreReservedEvenIfTheSourceHasNoMaxId() {
+        register(source, "s", "S", "a");
+        register(source, "s", "S", "a", "b");
+        register(target, "s", "Other");
+        RegistrySnapshot wanted = RegistrySnapshot.read(
+                new RegistryClient(request -> request.path().contains("ids")
+                        ? RegistryResponse.error(404, "Not found")
+                        : sourceRegistry.send(request)));
+
+        assertThat(apply(wanted, false).conflicts())
+                .extracting(Conflict::subject)
+                .containsExactly("s");
+
+        assertThat(register(target, "new", "New").id()).isEqualTo(3);
+    }
+
     @Test
     void theTargetAcceptsSchemasAlthoughTheSourceIsFrozen() {
         fillSource();
@@ -151,7 +181,7 @@ class MigrationTest {
                 "bad", 1, 9, Optional.empty(), false, SchemaDefinition.of(SchemaType.AVRO, "{", List.of())));
         Map<String, String> configs = Map.of("", "{\"compatibilityLevel\":\"FULL\",\"validateFields\":true}");
 
-        ImportPlan result = apply(new RegistrySnapshot(versions, configs, Map.of()), false);
+        ImportPlan result = apply(new RegistrySnapshot(versions, configs, Map.of(), Map.of()), false);
 
         assertThat(result.conflicts()).extracting(Conflict::subject).containsExactly("bad");
         assertThat(result.notes()).singleElement().asString().contains("validateFields");

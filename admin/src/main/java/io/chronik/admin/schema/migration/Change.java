@@ -23,6 +23,9 @@ public sealed interface Change {
         }
     }
 
+    /// Keeps a context from assigning the ids up to `maxId`. The empty `subject` is the default context.
+    record ReserveIds(String subject, int maxId) implements Change {}
+
     /// Replaces the config with the body of a `PUT`. An empty `json` removes the config.
     record SetConfig(String subject, Optional<String> json) implements Change {}
 

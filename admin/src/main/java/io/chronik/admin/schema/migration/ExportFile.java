@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 
 /// A snapshot as JSON Lines. The header counts the entries, so that a truncated file is noticed.
 ///
-///     {"format":"chronik-schemas","version":1,"entries":3}
+///     {"format":"chronik-schemas","version":1,"entries":4}
 ///     {"subject":"orders-value","version":1,"id":1,"guid":"...","deleted":false,"schemaType":"AVRO","schema":"..."}
 ///     {"subject":"","config":{"compatibilityLevel":"BACKWARD"}}
 ///     {"subject":"orders-value","mode":"READONLY"}
+///     {"context":"","maxId":7}
 public final class ExportFile {
     private static final String FORMAT = "chronik-schemas";
     private static final int VERSION = 1;
@@ -28,6 +29,8 @@ public final class ExportFile {
 
     private record ModeEntry(String subject, String mode) {}
 
+    private record MaxIdEntry(String context, int maxId) {}
+
     private ExportFile() {}
 
     /// The lines of the file, without line ends.
@@ -36,6 +39,7 @@ public final class ExportFile {
         snapshot.versions().forEach(version -> entries.add(version.fields()));
         snapshot.configs().forEach((subject, config) -> entries.add(new ConfigEntry(subject, new Json.Raw(config))));
         snapshot.modes().forEach((subject, mode) -> entries.add(new ModeEntry(subject, mode)));
+        snapshot.maxIds().forEach((context, id) -> entries.add(new MaxIdEntry(context, id)));
         entries.addFirst(new Header(FORMAT, VERSION, entries.size()));
         return entries.stream().map(Json::line);
     }
@@ -47,6 +51,7 @@ public final class ExportFile {
         Map<VersionKey, SchemaVersion> versions = new LinkedHashMap<>();
         Map<String, String> configs = new TreeMap<>();
         Map<String, String> modes = new TreeMap<>();
+        Map<String, Integer> maxIds = new TreeMap<>();
         for (int i = 1; i < objects.size(); i++) {
             JsonObject entry = objects.get(i);
             try {
@@ -55,6 +60,9 @@ public final class ExportFile {
                     configs.put(entry.text("subject"), entry.text("config"));
                 } else if (entry.has("mode")) {
                     modes.put(entry.text("subject"), entry.text("mode"));
+                } else if (entry.has("maxId")) {
+                    long maxId = entry.number("maxId", 0, Integer.MAX_VALUE).orElse(0L);
+                    maxIds.put(entry.text("context"), (int) maxId);
                 } else {
                     SchemaVersion version = SchemaVersion.of(entry);
                     if (versions.put(VersionKey.of(version), version) != null)
@@ -64,7 +72,7 @@ public final class ExportFile {
                 throw new Failure("entry " + i + " after the header: " + e.getMessage(), e);
             }
         }
-        return new RegistrySnapshot(List.copyOf(versions.values()), configs, modes);
+        return new RegistrySnapshot(List.copyOf(versions.values()), configs, modes, maxIds);
     }
 
     private static void checkHeader(JsonObject header, int entries) {

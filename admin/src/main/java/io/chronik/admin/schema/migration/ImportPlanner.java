@@ -37,6 +37,7 @@ final class ImportPlanner {
         wanted.addAll(deletedFromSource());
         wanted.removeIf(version -> conflicts.containsKey(version.subject()));
         planVersions(DependencyOrder.of(wanted));
+        planReservations();
         for (String scope : source.scopes()) {
             if (conflicts.containsKey(scope)) continue;
             planConfig(scope);
@@ -78,6 +79,14 @@ final class ImportPlanner {
             else deletions.addFirst(new Change.SoftDelete(version));
         }
         changes.addAll(deletions);
+    }
+
+    /// Records can have any id of the source, even one that is deleted there, or whose schema is not imported.
+    private void planReservations() {
+        Map<String, Integer> existing = target.highestIds();
+        source.highestIds().forEach((context, id) -> {
+            if (id > existing.getOrDefault(context, 0)) changes.add(new Change.ReserveIds(context, id));
+        });
     }
 
     private void planConfig(String scope) {

@@ -69,6 +69,7 @@ public final class Importer {
         return switch (change) {
             case Change.Add(SchemaVersion version) -> "cannot add version " + version.version();
             case Change.SoftDelete(SchemaVersion version) -> "cannot delete version " + version.version();
+            case Change.ReserveIds _ -> "cannot reserve the source's ids";
             case Change.SetConfig _ -> "cannot set the config";
             case Change.SetMode _ -> "cannot set the mode";
         };
@@ -87,6 +88,7 @@ public final class Importer {
                 enterImportMode(subject);
                 var _ = target.delete(subject, Optional.of(Integer.toString(version.version())), false);
             }
+            case Change.ReserveIds(String _, int maxId) -> target.reserveIds(subject, maxId);
             case Change.SetConfig(String _, Optional<String> json) -> {
                 if (!subject.equals(RegistrySnapshot.GLOBAL)) {
                     enterImportMode(subject);
