@@ -43,12 +43,13 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public String normalizedText() {
         try {
-            SchemaDocument document = SchemaDocument.read(canonicalText);
+            SchemaDocument document = SchemaDocument.read(canonicalText, new NameBudget());
             document.sort();
             SchemaSource sorted = new SchemaSource(SchemaType.AVRO, document.text(), source.dependencies());
             return AvroSchemas.parse(sorted, Strictness.LENIENT).canonicalText();
-        } catch (InvalidSchemaException e) {
-            throw new IllegalStateException("the canonical text of a valid schema does not parse", e);
+        } catch (InvalidSchemaException pastALimit) {
+            // The canonical text defines each type at its first use, which can take a schema past a limit on names.
+            return canonicalText;
         }
     }
 

@@ -22,9 +22,15 @@ public final class AvroSchemas {
     public static ParsedSchema parse(SchemaSource source, Strictness strictness) throws InvalidSchemaException {
         NameScope scope = new NameScope();
         Schema.Parser parser = new Schema.Parser(scope).setValidateDefaults(false);
+        NameBudget budget = new NameBudget();
+        Set<String> texts = new HashSet<>();
         for (Dependency dependency : source.dependencies()) {
+            // One schema can be referred to under two names, and Avro rejects a recursive type that it reads twice.
+            if (!texts.add(dependency.text())) {
+                continue;
+            }
             try {
-                SchemaDocument document = SchemaDocument.read(dependency.text());
+                SchemaDocument document = SchemaDocument.read(dependency.text(), budget);
                 define(parser, document, Strictness.LENIENT);
                 scope.declare(document);
             } catch (InvalidSchemaException e) {
@@ -33,7 +39,7 @@ public final class AvroSchemas {
         }
         List<Schema> referenced = new ArrayList<>(parser.getTypes().values());
 
-        SchemaDocument document = SchemaDocument.read(source.text());
+        SchemaDocument document = SchemaDocument.read(source.text(), budget);
         define(newParser(strictness), document, strictness);
         scope.declare(document);
         Schema schema = resolve(parser, document);

@@ -11,28 +11,30 @@ final class FieldPath {
     private static final int MAX_END_CHARS = 120;
 
     private final @Nullable FieldPath parent;
+    private final String separator;
     private final String step;
 
-    private FieldPath(@Nullable FieldPath parent, String step) {
+    private FieldPath(@Nullable FieldPath parent, String separator, String step) {
         this.parent = parent;
+        this.separator = separator;
         this.step = step;
     }
 
     /// @param name the name of the top-level type; null if it has none
     static FieldPath root(@Nullable String name) {
-        return new FieldPath(null, name == null ? "(top level)" : name);
+        return new FieldPath(null, "", name == null ? "(top level)" : name);
     }
 
     FieldPath field(String name) {
-        return new FieldPath(this, "." + name);
+        return new FieldPath(this, ".", name);
     }
 
     FieldPath items() {
-        return new FieldPath(this, "[]");
+        return new FieldPath(this, "", "[]");
     }
 
     FieldPath values() {
-        return new FieldPath(this, "{}");
+        return new FieldPath(this, "", "{}");
     }
 
     /// The path of a named type that is found here. Types in a top-level union start a path of their own.
@@ -44,7 +46,7 @@ final class FieldPath {
     public String toString() {
         Deque<String> steps = new ArrayDeque<>();
         for (FieldPath path = this; path != null; path = path.parent) {
-            steps.addFirst(path.step);
+            steps.addFirst(path.separator + path.step);
         }
         String text = String.join("", steps);
         return text.length() <= 2 * MAX_END_CHARS

@@ -144,6 +144,7 @@ final class JsonToAvro {
                     throw e;
                 }
                 first = first == null ? e : first;
+                spend((out.size() - start) / CHARS_PER_STEP);
                 out.truncate(start);
             }
         }

@@ -11,7 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The JSON of one schema, before Avro sees it: its nesting is limited, and the place of each type is known.
+/// The JSON of one schema, before Avro sees it: its nesting and its names are limited, and the place of each
+/// type is known.
 final class SchemaDocument {
     /// A type that is written out, not just named.
     record Definition(FieldPath path, JsonNode json) {
@@ -40,23 +41,22 @@ final class SchemaDocument {
         }
     }
 
-    /// Every type inside a namespace holds a copy of it.
-    private static final int MAX_NAME_CHARS = 1_000;
-
     private static final Set<String> PRIMITIVES =
             Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
 
     private final List<Definition> definitions = new ArrayList<>();
     private final Set<String> definedNames = new HashSet<>();
     private final List<Use> uses = new ArrayList<>();
+    private final NameBudget budget;
     private final JsonNode root;
 
-    private SchemaDocument(JsonNode json) throws InvalidSchemaException {
+    private SchemaDocument(JsonNode json, NameBudget budget) throws InvalidSchemaException {
+        this.budget = budget;
         root = visit(json, FieldPath.root(null), "", 0);
     }
 
-    static SchemaDocument read(String text) throws InvalidSchemaException {
-        return new SchemaDocument(AvroJson.readSchema(text));
+    static SchemaDocument read(String text, NameBudget budget) throws InvalidSchemaException {
+        return new SchemaDocument(AvroJson.readSchema(text), budget);
     }
 
     String text() {
@@ -90,8 +90,11 @@ final class SchemaDocument {
     private JsonNode visit(JsonNode type, FieldPath path, String namespace, int depth) throws InvalidSchemaException {
         if (type.isTextual()) {
             Use use = new Use(path, type.asText(), namespace);
-            if (!PRIMITIVES.contains(use.name()) && !use.isIn(definedNames)) {
-                uses.add(use);
+            if (!PRIMITIVES.contains(use.name())) {
+                budget.add(path, use.fullName());
+                if (!use.isIn(definedNames)) {
+                    uses.add(use);
+                }
             }
             return type;
         }
@@ -125,12 +128,16 @@ final class SchemaDocument {
         JsonNode stated = type.path("namespace");
         String fullName =
                 fullName(type.path("name").asText(), stated.isTextual() ? stated.asText() : enclosingNamespace);
-        if (fullName.length() > MAX_NAME_CHARS) {
-            throw new InvalidSchemaException(
-                    path + ": the type's name and namespace are longer than " + MAX_NAME_CHARS + " characters");
-        }
+        budget.add(path, fullName);
         String namespace = fullName.substring(0, Math.max(0, fullName.lastIndexOf('.')));
+        for (JsonNode alias : type.path("aliases")) {
+            budget.add(path, fullName(alias.asText(), namespace));
+        }
+        for (JsonNode symbol : type.path("symbols")) {
+            NameBudget.requireShort(path, symbol.asText());
+        }
         for (JsonNode field : type.path("fields")) {
+            NameBudget.requireShort(path, field.path("name").asText());
             if (field instanceof ObjectNode object) {
                 visitChild(object, "type", path.field(field.path("name").asText()), namespace, depth);
             }

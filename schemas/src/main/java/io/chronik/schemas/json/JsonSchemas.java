@@ -26,9 +26,16 @@ public final class JsonSchemas {
         JsonNode document = read("", source.text(), strict ? DuplicateNames.REJECT : DuplicateNames.KEEP_LAST);
         if (strict) MetaSchemas.check(document, source.text().length());
         Map<String, JsonNode> references = new LinkedHashMap<>();
+        int values = JsonTreeReader.countValues(document);
         for (SchemaSource.Dependency dependency : source.dependencies()) {
             String prefix = "reference " + JsonText.quoted(dependency.name()) + ": ";
-            references.put(dependency.name(), read(prefix, dependency.text(), DuplicateNames.KEEP_LAST));
+            JsonNode reference = read(prefix, dependency.text(), DuplicateNames.KEEP_LAST);
+            values += JsonTreeReader.countValues(reference);
+            if (values > JsonTreeReader.MAX_VALUES) {
+                throw new InvalidSchemaException(prefix + "the schema and its references have more than "
+                        + JsonTreeReader.MAX_VALUES + " JSON values in total. Split the schema");
+            }
+            references.put(dependency.name(), reference);
         }
         return new ParsedJsonSchema(
                 JsonText.compact(source.text()),

@@ -1,7 +1,6 @@
 package io.chronik.schemas.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import io.chronik.base.Lazy;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
 import io.chronik.schemas.InvalidPayloadException;
@@ -15,12 +14,12 @@ import java.util.Optional;
 
 final class ProtobufSchema implements ParsedSchema {
     private final ProtoFile file;
-    private final Lazy<String> canonicalText;
+    private final String canonicalText;
     private final ProtobufCodecs codecs;
 
     ProtobufSchema(ProtoFile file) {
         this.file = file;
-        this.canonicalText = new Lazy<>(file::canonicalText);
+        this.canonicalText = file.canonicalText();
         this.codecs = new ProtobufCodecs(file.descriptor());
     }
 
@@ -31,7 +30,7 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String canonicalText() {
-        return canonicalText.get();
+        return canonicalText;
     }
 
     @Override

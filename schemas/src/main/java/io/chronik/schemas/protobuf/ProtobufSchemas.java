@@ -5,6 +5,7 @@ import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.Strictness;
+import io.chronik.schemas.protobuf.descriptor.ProtoFile;
 import io.chronik.schemas.protobuf.descriptor.ProtoLoader;
 import java.nio.charset.StandardCharsets;
 
@@ -14,12 +15,19 @@ public final class ProtobufSchemas {
 
     /// The schema and each dependency is `.proto` text or a `FileDescriptorProto` in base64.
     public static ParsedSchema parse(SchemaSource source, Strictness strictness) throws InvalidSchemaException {
-        var schema = new ProtobufSchema(ProtoLoader.load(source, strictness));
-        if (strictness == Strictness.STRICT) {
-            requireWithinLimit(schema.canonicalText());
-            requireWithinLimit(schema.normalizedText());
+        ProtoFile file = ProtoLoader.load(source, strictness);
+        try {
+            // Both texts are printed now, so that a schema that cannot be printed does not fail later.
+            var schema = new ProtobufSchema(file);
+            String normalized = schema.normalizedText();
+            if (strictness == Strictness.STRICT) {
+                requireWithinLimit(schema.canonicalText());
+                requireWithinLimit(normalized);
+            }
+            return schema;
+        } catch (IllegalArgumentException unprintable) {
+            throw new InvalidSchemaException(String.valueOf(unprintable.getMessage()));
         }
-        return schema;
     }
 
     /// The registry stores the printed text, which can be longer than the source, and must be able to parse it again.

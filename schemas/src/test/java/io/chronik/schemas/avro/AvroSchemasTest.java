@@ -91,6 +91,24 @@ class AvroSchemasTest {
     }
 
     @Test
+    void recursiveSchemaMayBeReferredToUnderTwoNames() throws Exception {
+        String node = json(record("a.Node", field("next", "['null','Node']")));
+
+        assertThat(parse("'a.Node'", new Dependency("a.Node", node), new Dependency("node.avsc", node))
+                        .canonicalText())
+                .isEqualTo(json("'a.Node'"));
+    }
+
+    @Test
+    void namesOfReferencesCountTowardsTheLimit() {
+        String aliases = "','aliases':[" + "'a',".repeat(30_000) + "'a']}";
+        Dependency first = new Dependency("A", json("{'type':'fixed','size':1,'name':'A" + aliases));
+
+        assertThatThrownBy(() -> parse("{'type':'fixed','size':1,'name':'B" + aliases, first))
+                .hasMessageStartingWith("B: the schema and its references have more than 50000");
+    }
+
+    @Test
     void errorInAReferenceNamesTheReference() {
         assertThatThrownBy(() -> parse("'shop.Money'", MONEY))
                 .hasMessageStartingWith("in the reference shop.Money: Money.currency: the type \"Currency\" is not");
@@ -104,6 +122,10 @@ class AvroSchemasTest {
 
     static Stream<Arguments> invalidSchemas() {
         String inner = "{'type':'array','items':" + record("Line", field("n", "'integer'")) + "}";
+        String longName = "n".repeat(990) + ".R";
+        String many = "'a',".repeat(50_000) + "'a'";
+        String padded =
+                record("A", field("f", "{'type':'fixed','name':'F','size':16100000}", "''"), field("missing", "'int'"));
         return Stream.of(
                 arguments("{'type':\n 'record',,}", "line 2, column 1"),
                 arguments("{'type':'int'", "line 1, column 14: not valid JSON"),
@@ -119,6 +141,12 @@ class AvroSchemasTest {
                 arguments(record("R", "{'name':'a','type':'int','order':1}"), "R: an attribute has the wrong"),
                 arguments(record("R", field("f", "{'type':'fixed','name':'F','size':-1}")), "R.f: "),
                 arguments(record("a".repeat(1001)), "longer than 1000 characters"),
+                arguments(record("R", field("a".repeat(1001), "'int'")), "longer than 1000 characters"),
+                arguments("{'type':'enum','name':'E','symbols':['" + "A".repeat(1001) + "']}", "longer than 1000"),
+                arguments(record(longName, field("u", "[" + many + "]")), "4000000 characters in total"),
+                arguments("{'type':'fixed','size':1,'name':'" + longName + "','aliases':[" + many + "]}", "in total"),
+                arguments("[" + many + "]", "more than 50000 definitions, aliases and uses"),
+                arguments(record("R", field("u", "[" + padded + "," + record("B") + "]", "{}")), "too many"),
                 arguments(record("R", field("r", "'R'", "{}")), "nested more than 100 levels"),
                 arguments(doubling(60, record("R0"), ",'default':{}"), "too many nested defaults"),
                 arguments("[".repeat(100_000), "nested more than 100 levels"),

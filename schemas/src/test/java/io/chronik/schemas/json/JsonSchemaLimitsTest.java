@@ -4,6 +4,7 @@ import static io.chronik.schemas.json.TestSchemas.VALID;
 import static io.chronik.schemas.json.TestSchemas.joined;
 import static io.chronik.schemas.json.TestSchemas.json;
 import static io.chronik.schemas.json.TestSchemas.parse;
+import static io.chronik.schemas.json.TestSchemas.reference;
 import static io.chronik.schemas.json.TestSchemas.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -77,6 +78,27 @@ class JsonSchemaLimitsTest {
         }
         assertThatThrownBy(() -> parse("{'anyOf':[" + joined(300, i -> "{'pattern':'" + i + "a{900}'}") + "]}"))
                 .hasMessageContaining("too large in total");
+    }
+
+    @Test
+    void shortTextDoesNotExpandWithoutBound() throws Exception {
+        String ids = "{'$id':'http://a/" + "b".repeat(2_000) + "/','x':[" + joined(2_000, _ -> "{'$id':'c'}") + "]}";
+        String values = "{'default':[" + "0,".repeat(260_000) + "0]}";
+        String deep = "{'default':" + "[".repeat(98) + "0,".repeat(90_000) + "0" + "]".repeat(98) + "}";
+
+        assertThatThrownBy(() -> parse(ids)).hasMessageContaining("4000000 characters in total");
+        assertThatThrownBy(() -> parse(values, reference("a", values))).hasMessageContaining("JSON values in total");
+        assertThat(parse(deep).prettyText().length()).isEqualTo(deep.length());
+    }
+
+    @Test
+    void copiesOfAnEnumForDynamicScopesAreLimited() {
+        String scopes = joined(40, i -> "{'$id':'s" + i + "','$dynamicAnchor':'a" + i + "','$ref':'large'}");
+        String large = "{'$id':'large','enum':[" + joined(20_000, Integer::toString) + "]}";
+
+        assertThatThrownBy(() ->
+                        parse("{D2020,'$id':'http://a/','anyOf':[" + scopes + "],'$defs':{'large':" + large + "}}"))
+                .hasMessageContaining("more than 100000 subschemas");
     }
 
     @Test

@@ -350,7 +350,7 @@ class ProtobufSchemasTest {
                 "option (a) = " + "{a:".repeat(5_000),
                 "message " + "M".repeat(5_000) + " {}",
                 ("message " + "M".repeat(200) + " {").repeat(3) + "}}}",
-                IntStream.range(0, 10_001).mapToObj(i -> "message M" + i + "{}").collect(Collectors.joining()),
+                IntStream.range(0, 5_001).mapToObj(i -> "message M" + i + "{}").collect(Collectors.joining()),
                 "message M { extensions " + "1, ".repeat(5_000) + "2 [(a) = 1]; }",
                 "message M {}" + " ".repeat(1 << 20),
                 "message M {".repeat(99) + "reserved 1;".repeat(6_000) + "}".repeat(99));
@@ -360,6 +360,50 @@ class ProtobufSchemasTest {
                     .isInstanceOf(InvalidSchemaException.class)
                     .hasMessageContaining("the limit of");
         }
+    }
+
+    @Test
+    void shortTextThatExpandsIsRejectedEvenWhenImported() {
+        String name = "N".repeat(480);
+        String constants =
+                IntStream.range(0, 17_000).mapToObj(i -> "A" + i + "=0;").collect(Collectors.joining());
+        var message = DescriptorProto.newBuilder().setName(name);
+        for (int i = 0; i < 17_000; i++) message.addFieldBuilder().setName("a");
+        String options = "import 'google/protobuf/descriptor.proto'; enum E { " + name + " = 1; }"
+                + " extend google.protobuf.FileOptions { repeated E e = 5000; }";
+
+        assertLenientlyRejected("characters in full names", "package " + name + "; enum E {" + constants + "}");
+        assertLenientlyRejected(
+                "characters in full names",
+                base64(FileDescriptorProto.newBuilder()
+                        .addMessageType(message)
+                        .build()
+                        .toByteArray()));
+        assertLenientlyRejected("once formatted", options + "option (e) = [" + "1,".repeat(10_000) + "1];");
+        assertLenientlyRejected(
+                "once formatted", "message M {".repeat(99) + "reserved " + "1,".repeat(25_000) + "1;" + "}".repeat(99));
+        assertLenientlyRejected("already defined", PROTO3 + "message M {" + "optional bool a=1;".repeat(10_000) + "}");
+    }
+
+    @Test
+    void importsCountTowardsTheLimits() {
+        List<Dependency> files = new ArrayList<>();
+        var imports = new StringBuilder();
+        for (int i = 0; i < 70; i++) {
+            files.add(new Dependency("f" + i, "package p" + i + ".a".repeat(250) + ";"));
+            imports.append("import 'f").append(i).append("';");
+        }
+
+        assertThatThrownBy(() -> parse(imports.toString(), files.toArray(Dependency[]::new)))
+                .hasMessageContaining("characters in full names");
+        assertThatThrownBy(() -> parse("import 'a';", new Dependency("a", ";".repeat(999_998))))
+                .hasMessageContaining("the limit of 1000000 tokens");
+    }
+
+    private static void assertLenientlyRejected(String reason, String text) {
+        assertThatThrownBy(() -> ProtobufSchemas.parse(Protos.source(text), Strictness.LENIENT))
+                .isInstanceOf(InvalidSchemaException.class)
+                .hasMessageContaining(reason);
     }
 
     @Test

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.base.JsonFactories;
+import io.chronik.schemas.SchemaLimits;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -34,6 +35,7 @@ public final class JsonText {
         return copy(json, false);
     }
 
+    /// Unchanged if indentation would make it too large.
     public static String pretty(String json) {
         return copy(json, true);
     }
@@ -70,6 +72,7 @@ public final class JsonText {
                 JsonGenerator generator = FACTORY.createGenerator(text)) {
             if (pretty) generator.setPrettyPrinter(prettyPrinter());
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (pretty && text.getBuffer().length() > SchemaLimits.MAX_DECODED_CHARS) return json;
                 if (token.isNumeric()) generator.writeNumber(parser.getText());
                 else generator.copyCurrentEvent(parser);
             }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads exactly one JSON value into a tree, with exact numbers, and within limits that keep the tree small and
 /// arithmetic on its numbers fast.
 public final class JsonTreeReader {
-    static final int MAX_VALUES = 500_000;
+    public static final int MAX_VALUES = 500_000;
 
     /// Applies to the digits of a number, and to its exponent.
     static final int MAX_DIGITS = 500;
@@ -65,6 +65,13 @@ public final class JsonTreeReader {
         } catch (MalformedJsonException unexpected) {
             throw new IllegalStateException(unexpected);
         }
+    }
+
+    /// The value itself and all values inside it.
+    public static int countValues(JsonNode json) {
+        int count = 1;
+        for (JsonNode child : json) count += countValues(child);
+        return count;
     }
 
     private JsonNode document() throws IOException, MalformedJsonException {

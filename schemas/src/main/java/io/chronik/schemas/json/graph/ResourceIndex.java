@@ -16,6 +16,9 @@ import java.util.Set;
 final class ResourceIndex {
     static final int MAX_URI_CHARS = 2_048;
 
+    /// A short relative `$id` becomes as long as its base.
+    private static final int MAX_TOTAL_URI_CHARS = 4_000_000;
+
     /// The dynamic anchor that `$recursiveAnchor` of draft 2019-09 stands for.
     static final String RECURSIVE_ANCHOR = "";
 
@@ -53,6 +56,7 @@ final class ResourceIndex {
     private final Map<String, Resource> byReferenceName = new HashMap<>();
     private final IdentityHashMap<JsonNode, Resource> byRoot = new IdentityHashMap<>();
     private final Resource main;
+    private int totalUriChars;
 
     /// @param references the referenced documents by name
     ResourceIndex(JsonNode document, Map<String, JsonNode> references) throws InvalidSchemaException {
@@ -119,6 +123,11 @@ final class ResourceIndex {
             throws InvalidSchemaException {
         if (uri.length() > MAX_URI_CHARS) {
             throw new InvalidSchemaException(pointer + ": the $id is longer than " + MAX_URI_CHARS + " characters");
+        }
+        totalUriChars += uri.length();
+        if (totalUriChars > MAX_TOTAL_URI_CHARS) {
+            throw new InvalidSchemaException(pointer + ": as absolute URIs, the $ids are longer than "
+                    + MAX_TOTAL_URI_CHARS + " characters in total. Use a shorter base, or fewer $ids");
         }
         var resource = new Resource(uri, draft, json, pointer);
         byUri.putIfAbsent(uri, resource);

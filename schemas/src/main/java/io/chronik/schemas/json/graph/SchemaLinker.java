@@ -75,13 +75,17 @@ public final class SchemaLinker {
         Scope scope = enter(outer, place);
         Subschema known = scope.linked.get(place.json());
         if (known != null) return known;
-        // A copy for another scope costs as much as the original, including a long enum.
-        grow(outer.anchors.isEmpty() ? 1 : 1 + JsonText.sorted(place.json()).length() / 256, place);
+        grow(outer.anchors.isEmpty() ? 1 : copyWeight(place.json()), place);
         var subschema = new Subschema(place.pointer());
         scope.linked.put(place.json(), subschema);
         all.add(subschema);
         pending.add(new Task(place, scope, subschema));
         return subschema;
+    }
+
+    /// A copy for another scope costs as much as the original, including a long enum.
+    private static int copyWeight(JsonNode json) {
+        return 1 + JsonText.sorted(json).length() / 256 + JsonTreeReader.countValues(json) / 8;
     }
 
     private Scope enter(Scope outer, Place place) throws InvalidSchemaException {

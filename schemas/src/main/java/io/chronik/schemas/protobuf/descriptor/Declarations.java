@@ -15,17 +15,20 @@ final class Declarations {
     record DeclaredOptions(Message.Builder owner, String scope, List<RawOption> options) {}
 
     private final WireSource source;
+    private final SizeBudget budget;
     private final Positions positions = new Positions();
     private final List<DeclaredOptions> options = new ArrayList<>();
 
-    Declarations(WireSource source) {
+    Declarations(WireSource source, SizeBudget budget) {
         this.source = source;
+        this.budget = budget;
     }
 
     /// Records the position of a declaration, and returns its full name.
     String declare(String scope, String name, Location location) throws InvalidSchemaException {
         String fullName = Names.qualify(scope, name);
         positions.put(fullName, source.tokenAt(location));
+        budget.addName(fullName);
         return fullName;
     }
 

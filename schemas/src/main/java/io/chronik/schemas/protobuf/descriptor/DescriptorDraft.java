@@ -38,9 +38,9 @@ final class DescriptorDraft {
     private final Declarations declarations;
     private final FieldDrafts fields;
 
-    DescriptorDraft(String text) throws InvalidSchemaException {
-        source = new WireSource(text);
-        declarations = new Declarations(source);
+    DescriptorDraft(String text, SizeBudget budget) throws InvalidSchemaException {
+        source = new WireSource(text, budget);
+        declarations = new Declarations(source, budget);
         fields = new FieldDrafts(source, file, declarations);
         ProtoFileElement element = source.parse();
         addHeader(element);

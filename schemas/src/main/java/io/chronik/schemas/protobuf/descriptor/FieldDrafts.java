@@ -88,8 +88,10 @@ final class FieldDrafts {
         Set<String> taken = new HashSet<>();
         message.getFieldBuilderList().forEach(field -> taken.add(field.getName()));
         message.getOneofDeclBuilderList().forEach(oneof -> taken.add(oneof.getName()));
+        Set<String> seen = new HashSet<>();
         for (var field : message.getFieldBuilderList()) {
-            if (!field.getProto3Optional()) continue;
+            // Linking rejects a repeated name. Here, each repetition would get a longer name than the last.
+            if (!field.getProto3Optional() || !seen.add(field.getName())) continue;
             String name = field.getName().startsWith("_") ? field.getName() : "_" + field.getName();
             while (!taken.add(name)) name = "X" + name;
             field.setOneofIndex(message.getOneofDeclCount());

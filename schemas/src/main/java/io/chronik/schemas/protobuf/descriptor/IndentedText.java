@@ -1,13 +1,26 @@
 package io.chronik.schemas.protobuf.descriptor;
 
+import io.chronik.schemas.SchemaLimits;
+
 /// Lines of `.proto` text in nested blocks.
 final class IndentedText {
+    /// Indentation and full names can make the text hundreds of times as long as its source.
+    private static final int MAX_CHARS = 4 * SchemaLimits.MAX_SCHEMA_BYTES;
+
     private final StringBuilder text = new StringBuilder();
     private int depth;
     private boolean blockIsEmpty = true;
     private boolean gapPending;
 
+    /// @throws IllegalArgumentException if a file's text cannot be this long
+    static void requireRoom(int chars) {
+        if (chars <= MAX_CHARS) return;
+        throw new IllegalArgumentException("once formatted, the schema is larger than the limit of "
+                + SchemaLimits.MAX_SCHEMA_BYTES + " bytes; split it and use references");
+    }
+
     void line(String line) {
+        requireRoom(text.length() + line.length());
         if (gapPending && !blockIsEmpty) text.append('\n');
         text.repeat("  ", depth).append(line).append('\n');
         gapPending = false;

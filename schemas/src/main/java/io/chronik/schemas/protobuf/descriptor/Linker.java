@@ -16,10 +16,12 @@ import java.util.List;
 final class Linker {
     private final VisibleNames names;
     private final Positions positions;
+    private final SizeBudget budget;
 
-    Linker(VisibleNames names, Positions positions) {
+    Linker(VisibleNames names, Positions positions, SizeBudget budget) {
         this.names = names;
         this.positions = positions;
+        this.budget = budget;
     }
 
     /// Adds the file's packages, types and extensions to the tree.
@@ -110,10 +112,12 @@ final class Linker {
     }
 
     private Resolved type(String scope, String typeName, String user) throws InvalidSchemaException {
-        return names.type(scope, typeName)
+        Resolved type = names.type(scope, typeName)
                 .orElseThrow(() -> positions.error(
                         user,
                         "the type " + typeName
                                 + " is not defined; define it, or import its file and add that as a reference"));
+        budget.addName(type.fullName());
+        return type;
     }
 }

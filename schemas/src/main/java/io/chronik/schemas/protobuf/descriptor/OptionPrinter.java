@@ -14,8 +14,29 @@ import java.util.StringJoiner;
 
 /// Prints options as `name = value`, in the order of their field numbers. A number that neither protobuf-java nor an
 /// import defines has no name to print, and is left out.
-record OptionPrinter(VisibleNames names, ExtensionRegistry extensions, boolean normalize) {
+final class OptionPrinter {
     private static final int UNINTERPRETED_OPTION = 999;
+
+    private final VisibleNames names;
+    private final ExtensionRegistry extensions;
+    private final boolean normalize;
+
+    /// Each element of a list repeats the name of its field, so a short list can print as a very long one.
+    private int nameChars;
+
+    OptionPrinter(VisibleNames names, ExtensionRegistry extensions, boolean normalize) {
+        this.names = names;
+        this.extensions = extensions;
+        this.normalize = normalize;
+    }
+
+    VisibleNames names() {
+        return names;
+    }
+
+    boolean normalize() {
+        return normalize;
+    }
 
     List<String> print(String scope, Message options) {
         if (options.getSerializedSize() == 0) return List.of();
@@ -33,11 +54,11 @@ record OptionPrinter(VisibleNames names, ExtensionRegistry extensions, boolean n
             features.getAllFields().forEach((feature, setting) -> {
                 String part = feature.isExtension() ? "(" + feature.getFullName() + ")" : feature.getName();
                 for (Object element : elements(feature, setting)) {
-                    lines.add("features." + part + " = " + value(feature, element));
+                    lines.add("features." + counted(part) + " = " + value(feature, element));
                 }
             });
         } else {
-            lines.add(name + " = " + value(field, value));
+            lines.add(counted(name) + " = " + value(field, value));
         }
     }
 
@@ -74,10 +95,10 @@ record OptionPrinter(VisibleNames names, ExtensionRegistry extensions, boolean n
         }
     }
 
-    private static String value(FieldDescriptor field, Object value) {
+    private String value(FieldDescriptor field, Object value) {
         if (value instanceof EnumValueDescriptor constant) {
             boolean named = constant.getType().findValueByNumber(constant.getNumber()) != null;
-            return named ? constant.getName() : Integer.toString(constant.getNumber());
+            return named ? counted(constant.getName()) : Integer.toString(constant.getNumber());
         }
         if (!(value instanceof Message message)) {
             return Literals.print(field.getType().toProto(), value);
@@ -85,9 +106,15 @@ record OptionPrinter(VisibleNames names, ExtensionRegistry extensions, boolean n
         var members = new StringJoiner(", ", "{ ", " }").setEmptyValue("{}");
         message.getAllFields().forEach((member, content) -> {
             String name = member.isExtension() ? "[" + member.getFullName() + "]" : textFormatName(member);
-            for (Object element : elements(member, content)) members.add(name + ": " + value(member, element));
+            for (Object element : elements(member, content)) members.add(counted(name) + ": " + value(member, element));
         });
         return members.toString();
+    }
+
+    private String counted(String name) {
+        nameChars += name.length();
+        IndentedText.requireRoom(nameChars);
+        return name;
     }
 
     /// The text format calls a group by the name of its type.

@@ -38,6 +38,7 @@ public final class ProtoLoader {
     private final SequencedSet<String> importChain = new LinkedHashSet<>();
     private final Symbol symbols = Symbol.newRoot();
     private final ExtensionRegistry extensions = ExtensionRegistry.newInstance();
+    private final SizeBudget totalBudget = new SizeBudget();
 
     private ProtoLoader() {}
 
@@ -66,7 +67,7 @@ public final class ProtoLoader {
     }
 
     private ProtoFile loadText(String name, String text, Strictness strictness) throws InvalidSchemaException {
-        var draft = new DescriptorDraft(text);
+        var draft = new DescriptorDraft(text, totalBudget);
         Declarations declarations = draft.declarations();
         FileDescriptorProto.Builder file = draft.file().setName(name);
         List<FileDescriptor> imports = loadImports(file.getDependencyList(), declarations.positions(), strictness);
@@ -74,7 +75,7 @@ public final class ProtoLoader {
         VisibleNames names = visibleNames(name, imports);
         var options = new OptionInterpreter(declarations.options(), names, extensions, strictness);
         options.storeStandardOptions();
-        FileDescriptor descriptor = link(file, imports, declarations.positions(), strictness);
+        FileDescriptor descriptor = link(file, imports, declarations.positions(), totalBudget, strictness);
         options.storeCustomOptions();
         FileDescriptorProto serializable = file.buildPartial();
         options.storeUndefinedOptions();
@@ -99,7 +100,10 @@ public final class ProtoLoader {
         var positions = new Positions();
         List<FileDescriptor> imports = loadImports(file.getDependencyList(), positions, strictness);
         Linker.define(symbols, file);
-        FileDescriptor descriptor = link(file, imports, positions, strictness);
+        // This descriptor is only printed. Its text is what counts towards the total.
+        var budget = new SizeBudget();
+        budget.addDeclarations(proto);
+        FileDescriptor descriptor = link(file, imports, positions, budget, strictness);
         try {
             var options = new OptionPrinter(visibleNames(name, imports), extensions, false);
             return new ProtoPrinter(descriptor.toProto(), options, false).print();
@@ -109,9 +113,19 @@ public final class ProtoLoader {
     }
 
     private FileDescriptor link(
-            FileDescriptorProto.Builder file, List<FileDescriptor> imports, Positions positions, Strictness strictness)
+            FileDescriptorProto.Builder file,
+            List<FileDescriptor> imports,
+            Positions positions,
+            SizeBudget budget,
+            Strictness strictness)
             throws InvalidSchemaException {
-        FileDescriptor descriptor = new Linker(visibleNames(file.getName(), imports), positions).link(file, imports);
+        VisibleNames names = visibleNames(file.getName(), imports);
+        budget.addPackage(file.getPackage());
+        for (String name : names.files()) {
+            FileDescriptor visible = loaded.get(name);
+            if (visible != null) budget.addPackage(visible.getPackage());
+        }
+        FileDescriptor descriptor = new Linker(names, positions, budget).link(file, imports);
         LanguageRules.check(descriptor, positions, strictness);
         registerExtensions(descriptor.getExtensions(), descriptor.getMessageTypes());
         return descriptor;

@@ -8,7 +8,7 @@ import java.util.List;
 /// Splits `.proto` text into tokens, drops comments, and enforces the limits that the parsers after it rely on.
 final class Tokenizer {
     /// Wire compares each top-level type with all earlier ones.
-    private static final int MAX_TOP_LEVEL_BLOCKS = 10_000;
+    private static final int MAX_TOP_LEVEL_BLOCKS = 5_000;
 
     private final String text;
     private final List<Token> tokens = new ArrayList<>();
@@ -23,8 +23,11 @@ final class Tokenizer {
     }
 
     /// The last token is empty, and marks the end of the text.
-    static List<Token> split(String text) throws InvalidSchemaException {
-        return new Tokenizer(text).run();
+    static List<Token> split(String text, SizeBudget budget) throws InvalidSchemaException {
+        var tokenizer = new Tokenizer(text);
+        List<Token> tokens = tokenizer.run();
+        budget.addText(tokens.size(), tokenizer.topLevelBlocks);
+        return tokens;
     }
 
     private List<Token> run() throws InvalidSchemaException {

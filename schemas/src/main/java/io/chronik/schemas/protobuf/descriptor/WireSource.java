@@ -36,8 +36,8 @@ final class WireSource {
     private int position;
     private @Nullable Edition edition;
 
-    WireSource(String text) throws InvalidSchemaException {
-        input = Tokenizer.split(text);
+    WireSource(String text, SizeBudget budget) throws InvalidSchemaException {
+        input = Tokenizer.split(text, budget);
         if (input.size() == 1) throw peek().error("the schema is empty");
         if (peek().is("edition")) replaceEdition();
         while (!peek().is("")) copyStatement();
