@@ -15,6 +15,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-registry</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-links</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${junit.version}</version><scope>provided</scope></dependency>
   </dependencies>
 

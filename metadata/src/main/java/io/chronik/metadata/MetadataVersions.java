@@ -28,8 +28,11 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// let clients write to it.
     public static final short SCHEMA_REGISTRY = 4;
 
+    /// Cluster links, the trash for deleted topics, and the state of automatic balancing.
+    public static final short OPERATIONS = 5;
+
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, SCHEMA_REGISTRY), CommandFormat::requiredVersion);
+            new MetadataVersions(new Supported(FIRST, OPERATIONS), CommandFormat::requiredVersion);
 
     /// The range of versions that a node supports.
     public record Supported(short oldest, short newest) {

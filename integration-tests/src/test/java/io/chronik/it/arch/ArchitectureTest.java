@@ -43,6 +43,7 @@ class ArchitectureTest {
                 "console",
                 "schemas",
                 "registry",
+                "links",
                 "cli")) {
             assertThat(CLASSES.stream().map(JavaClass::getPackageName))
                     .anyMatch(name -> name.startsWith("io.chronik." + module));
@@ -116,7 +117,7 @@ class ArchitectureTest {
         mayUse("schemas", "base");
         mayUse("admin", "base", "schemas");
         String[] core = {"base", "log", "metadata", "replication", "coordinators", "admin", "server"};
-        for (String module : List.of("server", "groups", "transactions", "security")) mayUse(module, core);
+        for (String module : List.of("server", "groups", "transactions", "security", "links")) mayUse(module, core);
         String[] coreAndSchemas =
                 Stream.concat(Stream.of(core), Stream.of("schemas")).toArray(String[]::new);
         for (String module : List.of("registry", "console")) mayUse(module, coreAndSchemas);
