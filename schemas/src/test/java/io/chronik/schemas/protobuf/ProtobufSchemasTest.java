@@ -386,6 +386,22 @@ class ProtobufSchemasTest {
     }
 
     @Test
+    void onlyTheTypesOfOptionsAreLimitedInTheirOneofs() throws Exception {
+        String types = IntStream.rangeClosed(1, 65)
+                .mapToObj(i -> "oneof o" + i + " { bool f" + i + " = " + i + "; }")
+                .collect(Collectors.joining(
+                        "",
+                        "import 'google/protobuf/descriptor.proto'; message Wide {",
+                        "} message Open { extensions 1 to 9; }"));
+        String extension = "extend Open { repeated Wide wide = 1; }";
+        String option = "extend google.protobuf.FileOptions { optional Open open = 5000; }";
+
+        assertThat(parse(types + extension).canonicalText()).contains("oneof o65");
+        assertLenientlyRejected("Wide, which has more than the limit of 64 oneofs", types + extension + option);
+        assertLenientlyRejected("Wide, which has more than the limit of 64 oneofs", types + option + extension);
+    }
+
+    @Test
     void importsCountTowardsTheLimits() {
         List<Dependency> files = new ArrayList<>();
         var imports = new StringBuilder();

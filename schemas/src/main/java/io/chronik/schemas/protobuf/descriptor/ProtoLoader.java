@@ -1,11 +1,7 @@
 package io.chronik.schemas.protobuf.descriptor;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.chronik.schemas.InvalidSchemaException;
 import io.chronik.schemas.SchemaLimits;
@@ -37,7 +33,7 @@ public final class ProtoLoader {
     private final Map<String, FileDescriptor> loaded = new HashMap<>();
     private final SequencedSet<String> importChain = new LinkedHashSet<>();
     private final Symbol symbols = Symbol.newRoot();
-    private final ExtensionRegistry extensions = ExtensionRegistry.newInstance();
+    private final OptionExtensions extensions = new OptionExtensions();
     private final SizeBudget totalBudget = new SizeBudget();
 
     private ProtoLoader() {}
@@ -73,14 +69,14 @@ public final class ProtoLoader {
         List<FileDescriptor> imports = loadImports(file.getDependencyList(), declarations.positions(), strictness);
         Linker.define(symbols, file);
         VisibleNames names = visibleNames(name, imports);
-        var options = new OptionInterpreter(declarations.options(), names, extensions, strictness);
+        var options = new OptionInterpreter(declarations.options(), names, extensions.registry(), strictness);
         options.storeStandardOptions();
         FileDescriptor descriptor = link(file, imports, declarations.positions(), totalBudget, strictness);
         options.storeCustomOptions();
         FileDescriptorProto serializable = file.buildPartial();
         options.storeUndefinedOptions();
         var contents = new ProtoFile.Contents(serializable, file.buildPartial(), declarations.declaresMapEntries());
-        return new ProtoFile(descriptor, contents, names, extensions);
+        return new ProtoFile(descriptor, contents, names, extensions.registry());
     }
 
     private static FileDescriptorProto decode(String base64) throws InvalidSchemaException {
@@ -105,7 +101,7 @@ public final class ProtoLoader {
         budget.addDeclarations(proto);
         FileDescriptor descriptor = link(file, imports, positions, budget, strictness);
         try {
-            var options = new OptionPrinter(visibleNames(name, imports), extensions, false);
+            var options = new OptionPrinter(visibleNames(name, imports), extensions.registry(), false);
             return new ProtoPrinter(descriptor.toProto(), options, false).print();
         } catch (IllegalArgumentException e) {
             throw new InvalidSchemaException("the descriptor is not valid: " + e.getMessage());
@@ -127,7 +123,7 @@ public final class ProtoLoader {
         }
         FileDescriptor descriptor = new Linker(names, positions, budget).link(file, imports);
         LanguageRules.check(descriptor, positions, strictness);
-        registerExtensions(descriptor.getExtensions(), descriptor.getMessageTypes());
+        extensions.add(descriptor);
         return descriptor;
     }
 
@@ -156,7 +152,7 @@ public final class ProtoLoader {
         Optional<FileDescriptor> file = BuiltInFiles.compiled(name);
         if (file.isPresent()) {
             Linker.define(symbols, file.get().toProto());
-            registerExtensions(file.get().getExtensions(), file.get().getMessageTypes());
+            extensions.add(file.get());
         } else {
             Optional<String> text = Optional.ofNullable(references.get(name)).or(() -> BuiltInFiles.source(name));
             if (text.isEmpty()) return Optional.empty();
@@ -194,13 +190,5 @@ public final class ProtoLoader {
             if (files.add(file.getName())) pending.addAll(file.getPublicDependencies());
         }
         return new VisibleNames(symbols, files);
-    }
-
-    private void registerExtensions(List<FieldDescriptor> fields, List<Descriptor> scopes) {
-        for (FieldDescriptor field : fields) {
-            if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) extensions.add(field);
-            else extensions.add(field, DynamicMessage.getDefaultInstance(field.getMessageType()));
-        }
-        for (Descriptor scope : scopes) registerExtensions(scope.getExtensions(), scope.getNestedTypes());
     }
 }
