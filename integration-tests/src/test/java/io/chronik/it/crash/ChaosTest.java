@@ -40,12 +40,12 @@ import org.junit.jupiter.api.Test;
 ///
 /// Every other seed secures the cluster, with TLS on all connections and ACLs enforced.
 ///
-/// `-Dit.chaos.scale=N` (default 1, nightly 10) multiplies the number of faults, and `-Dit.seed=N` selects them. A
+/// `-Dit.chaos.scale=N` (default 1, nightly 25) multiplies the number of faults, and `-Dit.seed=N` selects them. A
 /// failure prints the seed and keeps the directory.
 @Tag("chaos")
 @Order(1) // One of the longest.
 class ChaosTest {
-    private static final int SCALE = Integer.getInteger("it.chaos.scale", Boolean.getBoolean("it.nightly") ? 10 : 1);
+    private static final int SCALE = Integer.getInteger("it.chaos.scale", Boolean.getBoolean("it.nightly") ? 25 : 1);
     private static final long SEED = Long.getLong("it.seed", System.nanoTime());
     private static final boolean SECURED = SEED % 2 != 0;
     private static final int NODES = 3;
@@ -56,7 +56,7 @@ class ChaosTest {
     private static final Duration HEAL = Duration.ofSeconds(30);
 
     private static final Map<Kind, Integer> FAULTS = Map.of(
-            Kind.KILL_LEADER, 10,
+            Kind.KILL_LEADER, 4,
             Kind.KILL_CONTROLLER, 3,
             Kind.STOP, 3,
             Kind.CUT, 2,
