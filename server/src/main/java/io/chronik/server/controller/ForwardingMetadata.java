@@ -68,6 +68,11 @@ public final class ForwardingMetadata implements MetadataService {
     }
 
     @Override
+    public MetadataService local() {
+        return local;
+    }
+
+    @Override
     public <Q extends ApiMessage, A extends ApiMessage> CompletableFuture<A> submit(
             ControllerRequest<Q, A> spec, Q request) {
         IdempotencyKey.renew(request);

@@ -2,6 +2,7 @@ package io.chronik.server.controller;
 
 import io.chronik.metadata.controller.topics.TopicIds;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -25,6 +26,7 @@ final class IdempotencyKey {
                 .putLong(mark.getLeastSignificantBits())
                 .array();
         tags.add(new RawTaggedField(TAG, field));
+        tags.sort(Comparator.comparingInt(RawTaggedField::tag)); // The protocol requires ascending tags.
     }
 
     static TopicIds topicIds(ApiMessage request) {

@@ -19,6 +19,11 @@ public interface MetadataService {
     /// block. Its first notification is the whole current image, with an empty one as `before`.
     void addListener(ImageListener listener);
 
+    /// The same service without forwarding: its requests fail with NOT_CONTROLLER unless this node is the controller.
+    default MetadataService local() {
+        return this;
+    }
+
     /// Submits a request to the controller. The future completes when the decision is committed and this node has
     /// caught up as far as [ControllerRequest#respondWhen] demands, so a client reads its own writes on this node.
     /// If the whole request fails, it completes with a Kafka `ApiException` such as NOT_CONTROLLER or

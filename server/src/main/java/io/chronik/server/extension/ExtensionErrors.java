@@ -1,0 +1,49 @@
+package io.chronik.server.extension;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.extension.MalformedMessage;
+import java.util.concurrent.CompletionException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Turns the failures of extension requests into error responses.
+final class ExtensionErrors {
+    private static final Logger LOG = LoggerFactory.getLogger(ExtensionErrors.class);
+
+    /// A string of the protocol has at most 32,767 bytes, and a character up to three.
+    private static final int MAX_MESSAGE_CHARS = 10_000;
+
+    private ExtensionErrors() {}
+
+    /// @throws InvalidRequestException if the request cannot be read
+    static <Q> Q requestIn(Extension<Q, ?> extension, DescribeClusterRequestData carrier) {
+        try {
+            return extension.requestIn(carrier);
+        } catch (MalformedMessage e) {
+            throw new InvalidRequestException(
+                    "Cannot read the request for " + extension.feature() + ": " + e.getMessage() + ".");
+        }
+    }
+
+    /// Any failure other than an `ApiException` is a bug. It is logged, and its message stays on the node.
+    static DescribeClusterResponseData responseOf(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (!(cause instanceof ApiException)) {
+            LOG.atError().setCause(cause).log("a request failed unexpectedly");
+            return new DescribeClusterResponseData().setErrorCode(Errors.UNKNOWN_SERVER_ERROR.code());
+        }
+        String message = cause.getMessage();
+        return new DescribeClusterResponseData()
+                .setErrorCode(Errors.forException(cause).code())
+                .setErrorMessage(
+                        message == null || message.length() <= MAX_MESSAGE_CHARS
+                                ? message
+                                : message.substring(0, MAX_MESSAGE_CHARS) + "...");
+    }
+}

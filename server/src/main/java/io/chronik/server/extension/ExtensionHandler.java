@@ -1,0 +1,85 @@
+package io.chronik.server.extension;
+
+import io.chronik.server.api.ApiHandler;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.Caller;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.security.NodeSecurity;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
+
+/// Takes a client's request through an [ExtensionService]: it is decoded, authorized, handled and audited.
+/// Thread-safe.
+final class ExtensionHandler<Q, A> implements ApiHandler {
+    /// Checked before the request is authorized, so it bounds what any client can make the node allocate.
+    private static final int MAX_REQUEST_BYTES = 1 << 20;
+
+    private static final int MAX_CONCURRENT = 64;
+
+    private final ExtensionService<Q, A> service;
+    private final NodeSecurity security;
+    private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
+
+    ExtensionHandler(ExtensionService<Q, A> service, NodeSecurity security) {
+        this.service = service;
+        this.security = security;
+    }
+
+    /// Blocks, so call it on a virtual thread.
+    @Override
+    public void handle(ClientRequest request) {
+        DescribeClusterResponseData response;
+        try {
+            response = admit(request);
+        } catch (RuntimeException failure) {
+            response = ExtensionErrors.responseOf(failure);
+        }
+        request.reply(new DescribeClusterResponse(response));
+    }
+
+    private DescribeClusterResponseData admit(ClientRequest request) {
+        String feature = service.extension().feature();
+        if (request.bytes() > MAX_REQUEST_BYTES) {
+            throw new InvalidRequestException("The request for " + feature + " is too large: the limit is "
+                    + (MAX_REQUEST_BYTES >> 20) + " MiB.");
+        }
+        if (!slots.tryAcquire()) {
+            throw new TimeoutException("This node is busy: it serves at most " + MAX_CONCURRENT + " requests for "
+                    + feature + " at a time. Try again.");
+        }
+        try {
+            var carrier = (DescribeClusterRequestData) request.body().data();
+            return respond(ExtensionErrors.requestIn(service.extension(), carrier), Caller.of(request));
+        } finally {
+            slots.release();
+        }
+    }
+
+    private DescribeClusterResponseData respond(Q request, Caller sender) {
+        Caller caller = sender.withApi(request.getClass().getSimpleName());
+        ClientPermissions permissions = security.permissionsOf(caller);
+        service.authorize(request, permissions);
+        A response;
+        try {
+            response = service.handle(request, permissions);
+        } catch (RuntimeException failure) {
+            DescribeClusterResponseData error = ExtensionErrors.responseOf(failure);
+            if (AdminChange.isUncertain(Errors.forCode(error.errorCode())))
+                audit(caller, service.changes(request, error.errorCode()));
+            return error;
+        }
+        audit(caller, service.changes(request, response));
+        return service.extension().response(response);
+    }
+
+    private void audit(Caller caller, List<AdminChange> changes) {
+        for (AdminChange change : changes) security.audit(caller, change).join();
+    }
+}

@@ -1,0 +1,8 @@
+/// The node's side of protocol extensions that are defined as records (ADR 0078). An [ExtensionService] serves one to
+/// clients, authorized and audited. A [ControllerDecision] changes the metadata, from any node.
+///
+/// Start reading at [Extensions].
+@NullMarked
+package io.chronik.server.extension;
+
+import org.jspecify.annotations.NullMarked;
