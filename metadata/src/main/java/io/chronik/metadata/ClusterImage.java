@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +24,8 @@ public record ClusterImage(
         long nextProducerId,
         PMap<String, Short> features,
         ReplicaIndex replicas,
-        SecurityImage security) {
+        SecurityImage security,
+        LinksImage links) {
 
     /// The resource of cluster-wide dynamic configs.
     public static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -48,7 +50,8 @@ public record ClusterImage(
                 nextProducerId,
                 HashTreePMap.empty(),
                 ReplicaIndex.of(topicsById.values()),
-                SecurityImage.EMPTY);
+                SecurityImage.EMPTY,
+                LinksImage.EMPTY);
     }
 
     public Optional<TopicImage> topic(String name) {
@@ -85,7 +88,7 @@ public record ClusterImage(
     /// The same state at another index. Raft's control records take indexes without changing the state.
     public ClusterImage at(long index) {
         return new ClusterImage(
-                index, topicsByName, topicsById, nodes, configs, nextProducerId, features, replicas, security);
+                index, topicsByName, topicsById, nodes, configs, nextProducerId, features, replicas, security, links);
     }
 
     /// The topics that node `id` has replicas of, sorted by name.
@@ -116,7 +119,8 @@ public record ClusterImage(
                 nextProducerId,
                 features,
                 changed,
-                security);
+                security,
+                links);
     }
 
     /// Only for changes that leave the replicas where they are.
@@ -134,7 +138,8 @@ public record ClusterImage(
                 nextProducerId,
                 features,
                 replicas.without(topic.id()),
-                security);
+                security,
+                links);
     }
 
     ClusterImage with(NodeImage node) {
@@ -143,29 +148,79 @@ public record ClusterImage(
 
     ClusterImage withNodes(PMap<Integer, NodeImage> changed) {
         return new ClusterImage(
-                appliedIndex, topicsByName, topicsById, changed, configs, nextProducerId, features, replicas, security);
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                changed,
+                configs,
+                nextProducerId,
+                features,
+                replicas,
+                security,
+                links);
     }
 
     ClusterImage with(ConfigResource resource, PMap<String, String> settings) {
         PMap<ConfigResource, PMap<String, String>> changed =
                 settings.isEmpty() ? configs.minus(resource) : configs.plus(resource, settings);
         return new ClusterImage(
-                appliedIndex, topicsByName, topicsById, nodes, changed, nextProducerId, features, replicas, security);
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                nodes,
+                changed,
+                nextProducerId,
+                features,
+                replicas,
+                security,
+                links);
     }
 
     ClusterImage withNextProducerId(long next) {
         return new ClusterImage(
-                appliedIndex, topicsByName, topicsById, nodes, configs, next, features, replicas, security);
+                appliedIndex, topicsByName, topicsById, nodes, configs, next, features, replicas, security, links);
     }
 
     ClusterImage withFeature(String name, short level) {
         PMap<String, Short> changed = features.plus(name, level);
         return new ClusterImage(
-                appliedIndex, topicsByName, topicsById, nodes, configs, nextProducerId, changed, replicas, security);
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                nodes,
+                configs,
+                nextProducerId,
+                changed,
+                replicas,
+                security,
+                links);
     }
 
     ClusterImage with(SecurityImage changed) {
         return new ClusterImage(
-                appliedIndex, topicsByName, topicsById, nodes, configs, nextProducerId, features, replicas, changed);
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                nodes,
+                configs,
+                nextProducerId,
+                features,
+                replicas,
+                changed,
+                links);
+    }
+
+    ClusterImage with(LinksImage changed) {
+        return new ClusterImage(
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                nodes,
+                configs,
+                nextProducerId,
+                features,
+                replicas,
+                security,
+                changed);
     }
 }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// A change of the cluster's state, replicated by Raft and applied in the same order on every node.
 /// Everything that could differ between nodes (ids, epochs, times) is in the command.
 ///
-/// The simple name of each record is its name on disk ([CommandCodec]): renaming one is a change of format.
+/// The simple name of each record is its name on disk (`CommandCodec`): renaming one is a change of format.
 public sealed interface Command
         permits Command.AddNode,
                 Command.AddPartitions,
@@ -30,6 +30,7 @@ public sealed interface Command
                 Command.SetPartitionLeader,
                 Command.UnfenceNode,
                 Command.UpdateIsr,
+                LinkCommand,
                 SecurityCommand {
     /// Changes nothing, but takes an index in the log.
     record Noop() implements Command {}

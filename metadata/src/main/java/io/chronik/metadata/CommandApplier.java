@@ -16,7 +16,8 @@ final class CommandApplier {
             case Command.Noop() -> image;
             case Command.CreateTopic create -> createTopic(image, create);
             case Command.AddPartitions add -> addPartitions(image, add);
-            case Command.DeleteTopic(Uuid id) -> image.without(topic(image, id));
+            case Command.DeleteTopic(Uuid id) ->
+                image.without(topic(image, id)).with(image.links().withoutTopic(id));
             case Command.SetConfig set -> setConfig(image, set);
             case Command.AllocateProducerIds ids -> allocateProducerIds(image, ids);
             case Command.AddNode(NodeImage node) -> addNode(image, node);
@@ -35,6 +36,7 @@ final class CommandApplier {
             case Command.AssignPartition assign -> assignPartition(image, assign);
             case Command.SetPartitionLeader elections -> setPartitionLeader(image, elections);
             case Command.UpdateIsr update -> updateIsr(image, update);
+            case LinkCommand change -> image.with(LinkCommandApplier.to(image.links(), change));
             case SecurityCommand change -> image.with(SecurityCommandApplier.to(image.security(), change));
         };
     }

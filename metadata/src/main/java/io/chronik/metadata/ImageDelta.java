@@ -44,6 +44,12 @@ public record ImageDelta(
         return new ImageDelta(before, after, topics, Map.of(), nodes, configs, true, true);
     }
 
+    /// Whether anything in [ClusterImage#links] changed. A topic whose mirror state changed is also in `topics`.
+    @SuppressWarnings("ReferenceEquality") // An unchanged part of the image is the same object.
+    public boolean links() {
+        return everything || before.links() != after.links();
+    }
+
     /// The changed partitions of one of `topics` that exist after the change, in order.
     public Collection<Integer> partitionsOf(Uuid topic) {
         SortedSet<Integer> known = partitions.get(topic);
@@ -90,6 +96,8 @@ public record ImageDelta(
             switch (command) {
                 case Command.Noop _, Command.AllocateProducerIds _, Command.SetFeature _ -> {}
                 case SecurityCommand _ -> security = true;
+                case LinkCommand.SetMirror set -> allPartitions(set.mirror().topicId());
+                case LinkCommand _ -> {}
                 case Command.CreateTopic create -> whole(create.id(), create.name());
                 case Command.DeleteTopic(Uuid id) ->
                     whole(id, image.topic(id).map(TopicImage::name).orElse(""));
@@ -122,6 +130,12 @@ public record ImageDelta(
             partitions.remove(topic);
             ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
             configs.add(resource);
+        }
+
+        private void allPartitions(Uuid topic) {
+            if (image.topic(topic).isEmpty()) return;
+            topics.add(topic);
+            partitions.remove(topic);
         }
 
         private void partition(Uuid topic, int partition) {

@@ -37,6 +37,7 @@ public final class ImageSnapshot {
             out.accept(new Command.AllocateProducerIds(NO_NODE, NO_NODE, image.nextProducerId()));
         }
         SecuritySnapshot.write(image.security(), out);
+        LinkSnapshot.write(image.links(), out);
     }
 
     /// Splits the creation of a topic of any size into commands that each fit in one record of the log.

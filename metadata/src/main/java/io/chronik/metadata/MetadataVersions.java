@@ -32,7 +32,16 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short OPERATIONS = 5;
 
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, OPERATIONS), CommandFormat::requiredVersion);
+            new MetadataVersions(new Supported(FIRST, OPERATIONS), MetadataVersions::requiredBy);
+
+    /// A release that adds a command, or a version of one, assigns it the next metadata version here.
+    private static int requiredBy(Command command) {
+        return switch (command) {
+            case SecurityCommand _ -> SECURITY;
+            case LinkCommand _ -> OPERATIONS;
+            default -> FIRST;
+        };
+    }
 
     /// The range of versions that a node supports.
     public record Supported(short oldest, short newest) {

@@ -11,7 +11,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /// Converts a [SecurityImage] into the commands that rebuild it, in an order that depends only on its content.
 final class SecuritySnapshot {
-    private static final Comparator<AclBinding> BY_CONTENT = Comparator.<AclBinding, String>comparing(
+    static final Comparator<AclBinding> BY_CONTENT = Comparator.<AclBinding, String>comparing(
                     acl -> acl.pattern().name())
             .thenComparing(acl -> acl.pattern().resourceType())
             .thenComparing(acl -> acl.pattern().patternType())
@@ -37,7 +37,7 @@ final class SecuritySnapshot {
     }
 
     /// Length prefixes distinguish names from each other and from defaults.
-    private static String order(ClientQuotaEntity entity) {
+    static String order(ClientQuotaEntity entity) {
         StringBuilder text = new StringBuilder();
         for (Map.Entry<String, String> part : new TreeMap<>(entity.entries()).entrySet()) {
             String name = part.getValue();

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.metadata.codec.CommandCodec;
+import io.chronik.metadata.codec.MalformedCommand;
 import io.chronik.metadata.security.SecretBytes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,7 +59,7 @@ class CommandCodecTest {
     @Test
     void everyKindOfCommandHasASample() {
         // Given
-        List<Class<?>> kinds = Stream.of(Command.class, SecurityCommand.class)
+        List<Class<?>> kinds = Stream.of(Command.class, SecurityCommand.class, LinkCommand.class)
                 .flatMap(family -> Arrays.stream(family.getPermittedSubclasses()))
                 .toList();
 
@@ -95,6 +97,12 @@ class CommandCodecTest {
 
         // Then
         assertThat(shown).anyMatch(text -> text.contains("\"storedKey\":\"****\""));
+        assertThat(commands().toString() + shown)
+                .contains("sasl.password")
+                .doesNotContain(SampleLinks.PASSWORD)
+                .doesNotContain(SampleLinks.SOURCE.properties().values().stream()
+                        .map(SecretBytes::base64)
+                        .toList());
         for (SecretBytes secret : SampleSecurity.SECRETS) {
             assertThat(shown).noneMatch(text -> text.contains(secret.base64()));
             assertThat(commands()).noneMatch(command -> command.toString().contains(secret.base64()));

@@ -2,6 +2,7 @@ package io.chronik.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.codec.ImageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -17,7 +17,8 @@ final class SampleCommands {
     private SampleCommands() {}
 
     static List<Command> all() {
-        return Stream.concat(ofTheCluster().stream(), SampleSecurity.all().stream())
+        return Stream.of(ofTheCluster(), SampleSecurity.all(), SampleLinks.all())
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -2,9 +2,9 @@ package io.chronik.simulator;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.CommandCodec;
-import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.ImageSnapshot;
+import io.chronik.metadata.codec.CommandCodec;
+import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;

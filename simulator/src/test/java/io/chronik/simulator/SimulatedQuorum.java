@@ -2,8 +2,8 @@ package io.chronik.simulator;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.CommandCodec;
-import io.chronik.metadata.ImageDigest;
+import io.chronik.metadata.codec.CommandCodec;
+import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

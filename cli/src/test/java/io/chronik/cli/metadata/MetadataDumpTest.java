@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.Chronik;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.CommandCodec;
+import io.chronik.metadata.codec.CommandCodec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

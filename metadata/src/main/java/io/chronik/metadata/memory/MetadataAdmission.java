@@ -15,6 +15,7 @@ import io.chronik.metadata.SecurityCommand.SetCredential;
 import io.chronik.metadata.SecurityCommand.SetQuotas;
 import io.chronik.metadata.SecurityCommand.SetToken;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.link.Link;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.EnumMap;
@@ -112,6 +113,14 @@ public final class MetadataAdmission {
         long bytes = MetadataCosts.configs(resource, after) - MetadataCosts.configs(resource, before);
         boolean small = resource.type() == ConfigResource.Type.TOPIC && bytes <= SMALL_CONFIG_CHANGE_BYTES;
         check(MemoryKind.CONFIGS, "This config change", bytes, small ? MemoryLimit.RESERVE : 0);
+        count(MemoryKind.CONFIGS, bytes);
+    }
+
+    /// A link is created or altered. An existing one may grow into the reserve, so that its credentials can change.
+    public void admitLink(Link link) {
+        long before = image.links().link(link.name()).map(MetadataCosts::link).orElse(0L);
+        long bytes = MetadataCosts.link(link) - before;
+        check(MemoryKind.CONFIGS, "The link " + link.name(), bytes, before > 0 ? MemoryLimit.RESERVE : 0);
         count(MemoryKind.CONFIGS, bytes);
     }
 

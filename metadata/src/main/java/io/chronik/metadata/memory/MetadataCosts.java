@@ -2,6 +2,7 @@ package io.chronik.metadata.memory;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.link.Link;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.ScramKeys;
 import io.chronik.metadata.security.SecurityImage;
@@ -46,6 +47,10 @@ public final class MetadataCosts {
     private static final long QUOTA_BYTES = 300;
     private static final long TOKEN_BYTES = 400;
     private static final long PRINCIPAL_BYTES = 130;
+    /// With room for the problems that it reports.
+    private static final long LINK_BYTES = 50_000;
+    private static final long MIRROR_BYTES = 500;
+    private static final long TRACKED_ACL_BYTES = 400;
 
     private MetadataCosts() {}
 
@@ -55,8 +60,14 @@ public final class MetadataCosts {
         return switch (kind) {
             case TOPICS ->
                 topics(image) + REPLICA_BYTES * max(replicaCounts(image).values());
-            case CONFIGS -> sum(image.configs().entrySet(), entry -> configs(entry.getKey(), entry.getValue()));
-            case ACLS -> sum(security.acls(), MetadataCosts::acl);
+            case CONFIGS ->
+                sum(image.configs().entrySet(), entry -> configs(entry.getKey(), entry.getValue()))
+                        + sum(image.links().links().values(), MetadataCosts::link);
+            case ACLS ->
+                sum(security.acls(), MetadataCosts::acl)
+                        + sum(
+                                image.links().syncs().values(),
+                                sync -> TRACKED_ACL_BYTES * sync.acls().size());
             case USERS ->
                 sum(security.credentials().entrySet(), user -> credentials(user.getKey(), user.getValue()))
                         + sum(security.quotas().entrySet(), entry -> quotas(entry.getKey(), entry.getValue()));
@@ -68,8 +79,10 @@ public final class MetadataCosts {
     /// Without their replicas.
     static long topics(ClusterImage image) {
         return sum(
-                image.topicsById().values(),
-                topic -> topic(topic.name()) + partitions(topic.partitions().size()));
+                        image.topicsById().values(),
+                        topic -> topic(topic.name())
+                                + partitions(topic.partitions().size()))
+                + sum(image.links().mirrors().values(), mirror -> MIRROR_BYTES + text(mirror.topic()));
     }
 
     /// By node id.
@@ -98,6 +111,14 @@ public final class MetadataCosts {
     private static long config(String name, String value) {
         boolean throttled = name.endsWith(".throttled.replicas");
         return CONFIG_BYTES + name.length() + (throttled ? THROTTLED_CHARACTER_BYTES * value.length() : text(value));
+    }
+
+    static long link(Link link) {
+        return LINK_BYTES
+                + text(link.source().bootstrapServers())
+                + sum(link.source().properties().values(), value -> CONFIG_BYTES + value.bytes().length)
+                + sum(link.topics(), pattern -> CONFIG_BYTES + text(pattern))
+                + sum(link.excludedTopics(), pattern -> CONFIG_BYTES + text(pattern));
     }
 
     static long acl(AclBinding acl) {

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.CommandCodec;
-import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.codec.CommandCodec;
+import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.NodeRegistration;
 import io.chronik.metadata.controller.nodes.UnregisterNode;

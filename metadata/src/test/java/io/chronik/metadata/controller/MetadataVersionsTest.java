@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.CommandCodec;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.MetadataVersions.Supported;
+import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.NodeRegistration;

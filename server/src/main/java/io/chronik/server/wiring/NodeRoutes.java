@@ -1,7 +1,7 @@
 package io.chronik.server.wiring;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.ImageDigest;
+import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.server.http.AccessLevel;
 import io.chronik.server.http.ErrorFormat;
 import io.chronik.server.http.Route;

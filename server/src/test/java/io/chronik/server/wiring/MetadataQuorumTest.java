@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.server.TestCatalog;
 import io.chronik.server.controller.ControllerRequests;

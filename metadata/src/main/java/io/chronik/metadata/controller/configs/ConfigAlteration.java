@@ -9,6 +9,7 @@ import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.partitions.PartitionElections;
 import io.chronik.metadata.controller.partitions.UncleanElection;
+import io.chronik.metadata.link.MirrorRules;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
@@ -101,6 +102,8 @@ public final class ConfigAlteration {
         if (resource.type() == ConfigResource.Type.TOPIC) {
             InternalTopics.checkConfigs(resource.name(), after);
             SchemaValidationCheck.check(image, current(resource), after);
+            image.topic(resource.name())
+                    .ifPresent(topic -> MirrorRules.checkConfigs(image.links(), topic.id(), current(resource), after));
         }
         admission.admitConfigs(resource, current(resource), after);
     }

@@ -7,6 +7,7 @@ import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.link.MirrorRules;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
@@ -82,6 +83,7 @@ public final class CreatePartitions {
             TopicImage topic = image.topic(requested.name())
                     .orElseThrow(
                             () -> new UnknownTopicOrPartitionException(Errors.UNKNOWN_TOPIC_OR_PARTITION.message()));
+            MirrorRules.checkNewPartitions(image.links(), topic.id());
             int additional = additional(requested, topic.partitions().size());
             List<PartitionImage> added = partitions(requested, topic, additional);
             admission.admitPartitions(topic.name(), added, () -> quota.take(additional));

@@ -6,6 +6,7 @@ import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.link.MirrorRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,6 +109,11 @@ public final class DeleteTopics {
     }
 
     private boolean mayDelete(DeleteTopicState requested, TopicImage topic) {
+        Optional<String> mirrored = MirrorRules.deletionProblem(image.links(), topic.id());
+        if (mirrored.isPresent()) {
+            reject(requested, Errors.POLICY_VIOLATION, mirrored.get());
+            return false;
+        }
         try {
             quota.take(topic.partitions().size());
             return true;

@@ -1,7 +1,7 @@
 package io.chronik.server.quorum.directory;
 
 import io.chronik.metadata.Command;
-import io.chronik.metadata.CommandCodec;
+import io.chronik.metadata.codec.CommandCodec;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.Readable;
 import org.apache.kafka.common.protocol.Writable;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.ImageDigest;
 import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.liveness.LoadAwareClock;
 import io.chronik.server.quorum.AppliedImage;

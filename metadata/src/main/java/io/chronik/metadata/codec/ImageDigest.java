@@ -1,5 +1,7 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
 
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.ImageSnapshot;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;

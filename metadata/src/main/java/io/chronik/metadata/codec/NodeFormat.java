@@ -1,4 +1,7 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
+
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.NodeImage;
 
 /// The stored fields of a node's registration.
 final class NodeFormat {

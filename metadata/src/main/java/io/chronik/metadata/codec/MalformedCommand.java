@@ -1,4 +1,4 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
 
 /// The metadata log or a snapshot contains something that this release cannot decode. It is never skipped, because
 /// a node that missed a change would diverge from the others for good.

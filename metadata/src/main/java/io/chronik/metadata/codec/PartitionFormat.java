@@ -1,5 +1,7 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
 
+import io.chronik.metadata.Command;
+import io.chronik.metadata.PartitionImage;
 import java.util.List;
 
 /// The stored fields of a partition. Values that follow from the replicas, as in every new partition, are omitted:

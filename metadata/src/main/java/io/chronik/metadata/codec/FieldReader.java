@@ -1,4 +1,4 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;

@@ -1,6 +1,10 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
 
+import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
+import io.chronik.metadata.LinkCommand;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.SecurityCommand;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -11,16 +15,6 @@ import org.apache.kafka.common.config.ConfigResource;
 final class CommandFormat {
 
     private CommandFormat() {}
-
-    /// The [metadata version][MetadataVersions] that `command` requires, in the form in which it is written. A
-    /// release that adds a command, or a version of one, assigns it the next metadata version here.
-    static int requiredVersion(Command command) {
-        if (command instanceof SecurityCommand) return MetadataVersions.SECURITY;
-        return switch (version(command)) {
-            case 1, 2 -> MetadataVersions.FIRST;
-            default -> throw new IllegalStateException("no metadata version for " + command);
-        };
-    }
 
     static void write(FieldWriter out, Command command) {
         out.string("type", command.getClass().getSimpleName());
@@ -84,6 +78,7 @@ final class CommandFormat {
                 out.number("leaderEpoch", update.leaderEpoch());
                 out.number("partitionEpoch", update.partitionEpoch());
             }
+            case LinkCommand change -> LinkFormat.write(out, change);
             case SecurityCommand change -> SecurityFormat.write(out, change);
         }
     }
@@ -126,8 +121,13 @@ final class CommandFormat {
                         in.numbers("isr"),
                         in.int32("leaderEpoch"),
                         in.int32("partitionEpoch"));
-            default -> SecurityFormat.read(type, in);
+            default -> readOfFamily(type, in);
         };
+    }
+
+    private static Command readOfFamily(String type, FieldReader in) {
+        Command command = LinkFormat.read(type, in);
+        return command != null ? command : SecurityFormat.read(type, in);
     }
 
     private static int newestVersion(String type) {

@@ -1,5 +1,6 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
 
+import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.ScramKeys;
 import io.chronik.metadata.security.SecretBytes;
@@ -38,10 +39,7 @@ final class SecurityFormat {
             case SecurityCommand.SetToken set -> writeToken(out, set.token());
             case SecurityCommand.RemoveToken remove -> out.string("tokenId", remove.id());
             case SecurityCommand.SetQuotas set -> {
-                out.objects("entity", entries(set.entity()), (part, entry) -> {
-                    part.string("type", entry.getKey());
-                    if (entry.getValue() != null) part.string("name", entry.getValue());
-                });
+                writeEntity(out, set.entity());
                 out.decimals("set", set.set());
                 out.strings("removed", set.removed());
             }
@@ -78,7 +76,7 @@ final class SecurityFormat {
                 secret(in, "salt"), secret(in, "storedKey"), secret(in, "serverKey"), in.int32("iterations"));
     }
 
-    private static SecretBytes secret(FieldReader in, String name) {
+    static SecretBytes secret(FieldReader in, String name) {
         try {
             return SecretBytes.ofBase64(in.string(name));
         } catch (IllegalArgumentException _) { // its message may quote the secret
@@ -86,7 +84,7 @@ final class SecurityFormat {
         }
     }
 
-    private static void writeAcl(FieldWriter out, AclBinding acl) {
+    static void writeAcl(FieldWriter out, AclBinding acl) {
         out.string("resourceType", acl.pattern().resourceType().name());
         out.string("resourceName", acl.pattern().name());
         out.string("patternType", acl.pattern().patternType().name());
@@ -96,7 +94,7 @@ final class SecurityFormat {
         out.string("permission", acl.entry().permissionType().name());
     }
 
-    private static AclBinding readAcl(FieldReader in) {
+    static AclBinding readAcl(FieldReader in) {
         try {
             ResourcePattern pattern = new ResourcePattern(
                     named(in, "resourceType", ResourceType::valueOf),
@@ -148,6 +146,13 @@ final class SecurityFormat {
         }
     }
 
+    static void writeEntity(FieldWriter out, ClientQuotaEntity entity) {
+        out.objects("entity", entries(entity), (part, entry) -> {
+            part.string("type", entry.getKey());
+            if (entry.getValue() != null) part.string("name", entry.getValue());
+        });
+    }
+
     private static List<Map.Entry<String, String>> entries(ClientQuotaEntity entity) {
         return entity.entries().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -155,7 +160,7 @@ final class SecurityFormat {
     }
 
     /// Without a name it is the default of its type.
-    private static ClientQuotaEntity entity(FieldReader in) {
+    static ClientQuotaEntity entity(FieldReader in) {
         Map<String, String> entries = new HashMap<>();
         in.objects("entity", part -> entries.put(part.string("type"), part.stringOrNull("name")));
         return new ClientQuotaEntity(entries);

@@ -1,4 +1,4 @@
-package io.chronik.metadata;
+package io.chronik.metadata.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.chronik.metadata.security.SecretBytes;

@@ -1,0 +1,18 @@
+package io.chronik.admin.link;
+
+import java.util.Locale;
+
+/// What can follow a link's source besides records and partitions.
+public enum Synced {
+    /// Changes of topic configs. A new mirror topic always starts with those of its source.
+    CONFIGS,
+    /// The committed offsets of consumer groups.
+    GROUPS,
+    ACLS,
+    QUOTAS;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

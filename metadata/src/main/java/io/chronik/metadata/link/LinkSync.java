@@ -1,0 +1,53 @@
+package io.chronik.metadata.link;
+
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.pcollections.HashTreePMap;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PMap;
+import org.pcollections.PSet;
+
+/// What following a link's source has resulted in. A link removes or changes only ACLs and quotas that it added
+/// itself, so it has to remember them.
+///
+/// @param problems what could not be followed at the last attempt
+/// @param quotas with the values that the link set
+public record LinkSync(
+        List<Problem> problems, PSet<AclBinding> acls, PMap<ClientQuotaEntity, PMap<String, Double>> quotas) {
+
+    public static final LinkSync EMPTY = new LinkSync(List.of(), HashTreePSet.empty(), HashTreePMap.empty());
+
+    /// @param topic empty if the problem is not about one topic
+    /// @param text the cause, and what to do
+    public record Problem(String topic, String text) {
+        public static Problem ofLink(String text) {
+            return new Problem("", text);
+        }
+    }
+
+    public LinkSync {
+        problems = List.copyOf(problems);
+    }
+
+    public Map<String, Double> quotasOf(ClientQuotaEntity entity) {
+        Map<String, Double> known = quotas.get(entity);
+        return known == null ? Map.of() : known;
+    }
+
+    public LinkSync withProblems(List<Problem> changed) {
+        return new LinkSync(changed, acls, quotas);
+    }
+
+    public LinkSync withAcls(PSet<AclBinding> changed) {
+        return new LinkSync(problems, changed, quotas);
+    }
+
+    public LinkSync withQuotas(ClientQuotaEntity entity, Map<String, Double> values) {
+        return new LinkSync(
+                problems,
+                acls,
+                values.isEmpty() ? quotas.minus(entity) : quotas.plus(entity, HashTreePMap.from(values)));
+    }
+}

@@ -1,0 +1,70 @@
+package io.chronik.metadata.link;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+
+/// The cluster links and their mirror topics in the metadata. Immutable.
+///
+/// @param links by name
+/// @param mirrors by the id of the topic in this cluster
+/// @param syncs by the link's name; a link without an entry has [LinkSync#EMPTY]
+public record LinksImage(PMap<String, Link> links, PMap<Uuid, Mirror> mirrors, PMap<String, LinkSync> syncs) {
+    public static final LinksImage EMPTY =
+            new LinksImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+
+    public Optional<Link> link(String name) {
+        return Optional.ofNullable(links.get(name));
+    }
+
+    public Optional<Mirror> mirror(Uuid topicId) {
+        return Optional.ofNullable(mirrors.get(topicId));
+    }
+
+    /// Present if the topic rejects producers.
+    public Optional<Mirror> readOnlyMirror(Uuid topicId) {
+        return mirror(topicId).filter(Mirror::isReadOnly);
+    }
+
+    /// The name of the link, if the topic rejects producers.
+    public Optional<String> linkOf(Uuid topicId) {
+        return readOnlyMirror(topicId).map(Mirror::link);
+    }
+
+    /// Sorted by topic name. Visits the mirrors of all links.
+    public List<Mirror> mirrorsOf(String link) {
+        return mirrors.values().stream()
+                .filter(mirror -> mirror.link().equals(link))
+                .sorted(Comparator.comparing(Mirror::topic).thenComparing(Mirror::topicId))
+                .toList();
+    }
+
+    public LinkSync syncOf(String link) {
+        return syncs.getOrDefault(link, LinkSync.EMPTY);
+    }
+
+    public LinksImage with(Link link) {
+        return new LinksImage(links.plus(link.name(), link), mirrors, syncs);
+    }
+
+    public LinksImage with(Mirror mirror) {
+        return new LinksImage(links, mirrors.plus(mirror.topicId(), mirror), syncs);
+    }
+
+    public LinksImage with(String link, LinkSync sync) {
+        return new LinksImage(links, mirrors, sync.equals(LinkSync.EMPTY) ? syncs.minus(link) : syncs.plus(link, sync));
+    }
+
+    public LinksImage withoutLink(String name) {
+        List<Uuid> topicIds = mirrorsOf(name).stream().map(Mirror::topicId).toList();
+        return new LinksImage(links.minus(name), mirrors.minusAll(topicIds), syncs.minus(name));
+    }
+
+    /// A topic is deleted for good. A promoted one keeps its [Mirror].
+    public LinksImage withoutTopic(Uuid topicId) {
+        return readOnlyMirror(topicId).isEmpty() ? this : new LinksImage(links, mirrors.minus(topicId), syncs);
+    }
+}
