@@ -56,6 +56,10 @@
       <!-- Recorded requests, virtual time and a test CA, for the features' tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- The version that the setting chronik.release reports. -->
+          <archive><manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest></archive>
+        </configuration>
         <executions>
           <execution>
             <id>test-jar</id>

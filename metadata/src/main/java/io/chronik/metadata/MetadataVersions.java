@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -63,13 +64,32 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
 
     /// @throws UnsupportedVersionException if `command` requires a newer version than the cluster's
     public void check(Command command, ClusterImage image) {
-        short finalized = finalized(image);
-        int needed = requiredVersion.applyAsInt(command);
-        if (needed <= finalized) return;
-        throw new UnsupportedVersionException(
-                command.getClass().getSimpleName() + " needs metadata version " + needed + " ("
-                        + FEATURE + "); the cluster is at version " + finalized
-                        + ". When all nodes run this release, upgrade the metadata version: kafka-features"
-                        + " --bootstrap-server HOST:PORT upgrade --feature " + FEATURE + "=" + needed);
+        require(image, requiredVersion.applyAsInt(command), command.getClass().getSimpleName());
+    }
+
+    /// @param feature the subject of the error message, such as "The schema registry"
+    /// @throws UnsupportedVersionException if the cluster has not been finalized at `version` or later
+    public static void require(ClusterImage image, int version, String feature) {
+        if (finalized(image) < version) throw new UnsupportedVersionException(notFinalized(image, version, feature));
+    }
+
+    /// Explains that `feature` needs `version`, and how to get there.
+    public static String notFinalized(ClusterImage image, int version, String feature) {
+        return feature + " needs metadata version " + version + ", and the cluster is at version " + finalized(image)
+                + ". When all nodes run this release and you will not roll back, run `chronik cluster upgrade"
+                + " finalize`.";
+    }
+
+    /// What users get with `version`. Empty if this release does not know it.
+    public static Optional<String> features(int version) {
+        return Optional.ofNullable(
+                switch (version) {
+                    case FIRST -> "topics, configs and nodes";
+                    case TRANSACTIONS -> "transactions";
+                    case SECURITY -> "users, ACLs, quotas and delegation tokens";
+                    case SCHEMA_REGISTRY -> "the schema registry and schema validation";
+                    case OPERATIONS -> "cluster links, the trash for deleted topics, and automatic balancing";
+                    default -> null;
+                });
     }
 }

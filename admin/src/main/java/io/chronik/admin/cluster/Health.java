@@ -6,6 +6,7 @@ import org.apache.kafka.common.Node;
 
 /// A cluster's health. `status` is `unhealthy` if there are `problems`, which mean that something is unavailable.
 /// It is `degraded` if there are only `warnings`, which mean less redundancy or headroom, and `healthy` otherwise.
+/// `notes` are for the operator's information, and do not affect the status.
 public record Health(
         String status,
         boolean healthy,
@@ -16,7 +17,8 @@ public record Health(
         List<String> warnings,
         List<String> offline,
         List<String> underMinInSync,
-        List<String> underReplicated) {
+        List<String> underReplicated,
+        List<String> notes) {
 
     /// `nodeWarnings` are the warnings that the nodes report themselves (see [NodeWarnings]).
     public static Health of(ClusterNodes members, PartitionHealth partitions, List<String> nodeWarnings) {
@@ -34,7 +36,23 @@ public record Health(
                 warnings,
                 partitions.leaderless(),
                 partitions.underMinInSync(),
-                partitions.underReplicated());
+                partitions.underReplicated(),
+                List.of());
+    }
+
+    public Health withNotes(List<String> notes) {
+        return new Health(
+                status,
+                healthy,
+                nodes,
+                fenced,
+                partitions,
+                problems,
+                warnings,
+                offline,
+                underMinInSync,
+                underReplicated,
+                notes);
     }
 
     public static List<String> problems(ClusterNodes members, PartitionHealth partitions) {

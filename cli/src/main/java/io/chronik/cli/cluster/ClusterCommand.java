@@ -1,6 +1,7 @@
 package io.chronik.cli.cluster;
 
 import io.chronik.cli.client.CommandGroup;
+import io.chronik.cli.upgrade.UpgradeCommand;
 import picocli.CommandLine.Command;
 
 /// `chronik cluster`.
@@ -16,6 +17,6 @@ import picocli.CommandLine.Command;
         })
 public final class ClusterCommand extends CommandGroup {
     public ClusterCommand() {
-        super(new ClusterStatus(), new HealthCommand());
+        super(new ClusterStatus(), new HealthCommand(), new UpgradeCommand());
     }
 }

@@ -4,6 +4,7 @@ import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
 import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.cli.client.ClientCommand;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
@@ -36,7 +37,9 @@ public final class HealthCommand extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         ClusterNodes members = ClusterNodes.of(admin);
-        Health health = Health.of(members, PartitionHealth.of(admin), NodeWarnings.of(admin, members));
+        Health health = Health.of(members, PartitionHealth.of(admin), NodeWarnings.of(admin, members))
+                .withNotes(
+                        UpgradeProgress.of(admin, members).unfinished().stream().toList());
         output.show(health, out -> {
             out.println(health.status());
             out.println("NODES               " + health.nodes());
@@ -47,6 +50,7 @@ public final class HealthCommand extends ClientCommand {
             out.println("UNDER-REPLICATED    " + health.underReplicated().size());
             health.problems().forEach(problem -> out.println("PROBLEM             " + problem));
             health.warnings().forEach(warning -> out.println("WARNING             " + warning));
+            health.notes().forEach(note -> out.println("NOTE                " + note));
         });
         return exitCode(health, strict);
     }

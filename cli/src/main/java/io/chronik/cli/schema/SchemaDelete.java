@@ -1,14 +1,9 @@
 package io.chronik.cli.schema;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.chronik.admin.Failure;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.cli.output.Confirmation;
 import io.chronik.cli.output.OneLine;
 import io.chronik.cli.output.Terminal;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -80,14 +75,8 @@ final class SchemaDelete extends RegistryCommand {
     }
 
     private void confirm(List<Integer> versions) {
-        output.err().print("Permanently delete " + label(versions) + "? This cannot be undone. [y/N] ");
-        output.err().flush();
-        try {
-            String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-            if (answer == null || !answer.strip().matches("(?i)y|yes")) throw new Failure("nothing was deleted");
-        } catch (IOException e) {
-            throw new Failure("cannot read the answer: " + e.getMessage(), e);
-        }
+        Confirmation.ask(
+                output, "Permanently delete " + label(versions) + "? This cannot be undone.", "nothing was deleted");
     }
 
     private String label(List<Integer> versions) {

@@ -16,6 +16,7 @@ import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.StatsSample;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.console.client.ClientPool;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.feature.ServingContext;
@@ -40,13 +41,14 @@ import org.jspecify.annotations.Nullable;
 public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNode) {
     private static final Parameter NODE = Parameter.integer("node", "The node id.");
 
-    /// `history` is null for a user without DESCRIBE on the cluster.
+    /// `history` is null for a user without DESCRIBE on the cluster. `upgrade` describes an unfinished upgrade.
     private record Overview(
             HealthSummary health,
             int nodes,
             int topics,
             int partitions,
-            @Nullable List<StatsSample> history) {}
+            @Nullable List<StatsSample> history,
+            @Nullable String upgrade) {}
 
     /// A node that is not ready reports nothing else, because what it knows about the cluster may be stale.
     private record NotReadyOverview(HealthSummary health) {}
@@ -101,7 +103,8 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
                 nodes.nodes().size(),
                 partitions.topics(),
                 partitions.partitions(),
-                mayDescribe ? StatsSample.ofCluster(samples.values()) : null);
+                mayDescribe ? StatsSample.ofCluster(samples.values()) : null,
+                UpgradeProgress.of(admin, nodes).unfinished().orElse(null));
     }
 
     /// By node id, for the nodes that respond and have samples.

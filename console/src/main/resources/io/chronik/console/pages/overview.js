@@ -33,6 +33,9 @@ function Health({ health, nodes, topics, partitions }) {
   );
 }
 
+/** The text has a command between backticks. */
+const Upgrade = (text) => Notice("soft", ...text.split("`").map((part, i) => (i % 2 ? code(part) : part)));
+
 const Behind = (groups = []) =>
   groups
     .filter((group) => group.trend === "growing" && group.lagSeconds >= 10)
@@ -49,6 +52,7 @@ const Overview = view(() => {
     h1("Overview"),
     Loaded(overview, (data) => [
       !overview.error && Health(data),
+      data.upgrade && Upgrade(data.upgrade),
       Behind(groups.data?.groups),
       data.history &&
         data.topics === 0 &&

@@ -68,8 +68,8 @@ public final class ManualPage implements AutoCloseable {
 
     /// `bin/chronik` of the distribution that Maven has built.
     public static Path launcher() {
-        try (Stream<Path> files = Files.find(
-                Path.of("..", "cli", "target"), 4, (file, _) -> file.endsWith(Path.of("bin", "chronik")))) {
+        try (Stream<Path> files =
+                Files.find(Path.of("..", "cli", "target"), 4, (file, _) -> file.endsWith(Path.of("bin", "chronik")))) {
             return files.findFirst()
                     .orElseThrow(() -> new IllegalStateException("there is no distribution; run mvn verify"))
                     .toRealPath();

@@ -41,8 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("node")
 class ReleasedDataTest {
     private static final Path SAMPLES = Path.of("src/test/resources/released");
-    private static final String RAISE =
-            "kafka-features --bootstrap-server HOST:PORT upgrade --feature chronik.metadata.version=3";
+    private static final String RAISE = "chronik cluster upgrade finalize";
     private static final String CLUSTER = "1@127.0.0.1:21511,2@127.0.0.1:21521,3@127.0.0.1:21531";
 
     private final Path directory = TempDirs.create("chronik-it-released");

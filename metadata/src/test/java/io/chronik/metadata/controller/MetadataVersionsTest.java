@@ -44,13 +44,22 @@ class MetadataVersionsTest {
         ClusterImage foundedByAnOldNode = registered(ClusterImage.EMPTY, 1, Supported.FIRST_ONLY);
 
         // Then
-        assertThat(MetadataVersions.finalized(founded)).isEqualTo(MetadataVersions.SCHEMA_REGISTRY);
+        assertThat(MetadataVersions.finalized(founded))
+                .isEqualTo(MetadataVersions.OF_THIS_RELEASE.supported().newest());
         assertThat(MetadataVersions.finalized(foundedByAnOldNode)).isEqualTo(MetadataVersions.FIRST);
         assertThat(MetadataVersions.finalized(registered(
                         registered(foundedByAnOldNode, 1, MetadataVersions.OF_THIS_RELEASE.supported()),
                         2,
                         MetadataVersions.OF_THIS_RELEASE.supported())))
                 .isEqualTo(MetadataVersions.FIRST);
+    }
+
+    @Test
+    void everyVersionSaysWhatItEnables() {
+        short newest = MetadataVersions.OF_THIS_RELEASE.supported().newest();
+        for (int version = MetadataVersions.FIRST; version <= newest; version++) {
+            assertThat(MetadataVersions.features(version)).isPresent();
+        }
     }
 
     @Test
@@ -81,8 +90,7 @@ class MetadataVersionsTest {
         assertThatThrownBy(() -> NEXT.check(NEW_COMMAND, before))
                 .isInstanceOf(UnsupportedVersionException.class)
                 .hasMessageContaining("DrainNode needs metadata version 2")
-                .hasMessageContaining(
-                        "kafka-features --bootstrap-server HOST:PORT upgrade --feature chronik.metadata.version=2");
+                .hasMessageContaining("chronik cluster upgrade finalize");
         assertThatCode(() -> NEXT.check(new Command.Noop(), before)).doesNotThrowAnyException();
         assertThatCode(() -> NEXT.check(NEW_COMMAND, after)).doesNotThrowAnyException();
     }

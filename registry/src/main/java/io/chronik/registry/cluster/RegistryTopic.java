@@ -1,6 +1,7 @@
 package io.chronik.registry.cluster;
 
 import io.chronik.coordinators.InternalTopic;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
@@ -97,8 +98,14 @@ public final class RegistryTopic {
 
     /// Blocks until the topic [is ready][#isReady()].
     ///
-    /// @throws RegistryUnavailableException if it cannot be created, or a node's release is too old for it
+    /// @throws RegistryUnavailableException if it cannot be created, or an upgrade has not been finalized
     public void create(Deadline deadline) {
+        ClusterImage image = metadata.image();
+        if (MetadataVersions.finalized(image) < MetadataVersions.SCHEMA_REGISTRY) {
+            throw new RegistryUnavailableException(
+                    RegistryUnavailableException.STORE_FAILED,
+                    MetadataVersions.notFinalized(image, MetadataVersions.SCHEMA_REGISTRY, "The schema registry"));
+        }
         try {
             deadline.await(sharedCreation(), "the creation of its topic");
         } catch (RegistryUnavailableException failure) {

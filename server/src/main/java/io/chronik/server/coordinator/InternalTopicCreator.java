@@ -19,8 +19,8 @@ public record InternalTopicCreator(MetadataService metadata, InternalTopic topic
     private static final Logger LOG = LoggerFactory.getLogger(InternalTopicCreator.class);
     private static final int CREATE_TIMEOUT_MS = 15_000;
 
-    /// Raises the metadata version to the one that the topic needs, and creates the topic unless it exists. Fails
-    /// with COORDINATOR_NOT_AVAILABLE if the topic cannot be created, or a node is too old for it.
+    /// Creates the topic unless it exists. Fails with COORDINATOR_NOT_AVAILABLE if the topic cannot be created, or
+    /// the cluster lacks [its metadata version][RequiredMetadataVersion].
     public CompletableFuture<Void> ensureExists() {
         return new RequiredMetadataVersion(metadata, topic.level(), topic.name())
                 .raise()

@@ -10,8 +10,9 @@ import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData.FeatureUpdateKey;
 import org.apache.kafka.common.protocol.Errors;
 
-/// The metadata version that a coordinator needs. Its first request upgrades the cluster to that version, after
-/// which nodes of older releases can no longer join. Any thread.
+/// The metadata version that an internal topic needs. The first transactional request raises the cluster to the
+/// version for transactions, as clients of earlier releases expect. Only an operator raises it further, because that
+/// rules out a rollback (ADR 0083). Any thread.
 record RequiredMetadataVersion(MetadataService metadata, short level, String topic) {
     private static final int TIMEOUT_MS = 15_000;
 
@@ -20,9 +21,13 @@ record RequiredMetadataVersion(MetadataService metadata, short level, String top
     }
 
     /// Fails with COORDINATOR_NOT_AVAILABLE and a sentence that names a node that does not know the level, while
-    /// there is one.
+    /// there is one, or the command that an operator has to run.
     CompletableFuture<Void> raise() {
         if (isInForce()) return CompletableFuture.completedFuture(null);
+        if (level > MetadataVersions.TRANSACTIONS) {
+            return CompletableFuture.failedFuture(new CoordinatorNotAvailableException(
+                    MetadataVersions.notFinalized(metadata.image(), level, "The topic " + topic)));
+        }
         UpdateFeaturesRequestData request = new UpdateFeaturesRequestData().setTimeoutMs(TIMEOUT_MS);
         request.featureUpdates()
                 .add(new FeatureUpdateKey()

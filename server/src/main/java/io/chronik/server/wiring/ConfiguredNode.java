@@ -8,6 +8,7 @@ import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.startup.IsrReadiness;
 import io.chronik.server.startup.Readiness;
 import io.chronik.server.startup.StartChecks;
 import io.chronik.server.tls.NodeTls;
@@ -55,7 +56,11 @@ public record ConfiguredNode(
 
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());
-        http.open(new NodeRoutes(metricsSource, metrics, readiness, fatal::hasFailed), tls.http(), metrics.network());
+        IsrReadiness isr = new IsrReadiness(config.nodeId(), readiness, metricsSource::image);
+        http.open(
+                new NodeRoutes(metricsSource, metrics, readiness, isr, fatal::hasFailed),
+                tls.http(),
+                metrics.network());
         http.openRegistry(tls.registry(), metrics.network());
         return new ConfiguredNode(context, features, ports, tls, http, metricsSource, readiness, fatal);
     }

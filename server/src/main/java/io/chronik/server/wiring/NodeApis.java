@@ -44,6 +44,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -104,6 +105,8 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
             if (!warnings.isEmpty()) generated.put(NodeMemory.WARNINGS, String.join("\n", warnings));
             List<String> findings = node.resources().node().context().health().findings();
             if (!findings.isEmpty()) generated.put(HealthChecks.SETTING, String.join("\n", findings));
+            String release = NodeApis.class.getPackage().getImplementationVersion();
+            generated.put("chronik.release", Objects.requireNonNullElse(release, "unknown"));
             return generated;
         };
     }

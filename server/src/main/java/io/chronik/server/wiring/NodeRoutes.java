@@ -4,11 +4,13 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.server.http.AccessLevel;
 import io.chronik.server.http.ErrorFormat;
+import io.chronik.server.http.Parameter;
 import io.chronik.server.http.Route;
 import io.chronik.server.http.Route.BodyType;
 import io.chronik.server.http.protocol.HttpError;
 import io.chronik.server.http.protocol.Response;
 import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.startup.IsrReadiness;
 import io.chronik.server.startup.Readiness;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +18,11 @@ import java.util.function.BooleanSupplier;
 
 /// The HTTP routes that every node serves from the start of the process to its end: probes, metrics and the metadata
 /// digest.
-record NodeRoutes(NodeMetricsSource state, NodeMetrics metrics, Readiness readiness, BooleanSupplier failed) {
+record NodeRoutes(
+        NodeMetricsSource state, NodeMetrics metrics, Readiness readiness, IsrReadiness isr, BooleanSupplier failed) {
     private static final List<BodyType> TEXT = List.of(BodyType.of("text/plain"));
+    private static final Parameter IN_SYNC = Parameter.flag(
+            "inSync", "Also wait until the node has rejoined the ISRs of its partitions, as a rolling restart must.");
 
     private record MetadataDigest(long appliedIndex, String digest) {}
 
@@ -31,7 +36,10 @@ record NodeRoutes(NodeMetricsSource state, NodeMetrics metrics, Readiness readin
                 get("/livez", AccessLevel.PUBLIC, "Liveness probe. Status 503 means that the node has failed.")
                         .raw(TEXT, _ -> probe(failure())),
                 get("/readyz", AccessLevel.PUBLIC, "Readiness probe. Status 503 tells why the node serves no clients.")
-                        .raw(TEXT, _ -> probe(failure().or(readiness::obstacle))),
+                        .with(IN_SYNC)
+                        .raw(
+                                TEXT,
+                                call -> probe(failure().or(IN_SYNC.isSet(call) ? isr::obstacle : readiness::obstacle))),
                 scrape.raw(TEXT, _ -> Response.compressible(metrics.contentType(), metrics.scrape()::writeTo)),
                 get(
                                 "/v1/metadata/digest",

@@ -41,6 +41,20 @@ class RequiredMetadataVersionTest {
     }
 
     @Test
+    void aLaterVersionWaitsForTheOperatorAlthoughAllNodesSupportIt() {
+        // Given
+        InMemoryMetadata metadata = new InMemoryMetadata();
+        var level = new RequiredMetadataVersion(metadata, MetadataVersions.SCHEMA_REGISTRY, "topic");
+
+        // When
+        Throwable rejection = level.raise().exceptionNow();
+
+        // Then
+        assertThat(rejection).hasMessageContaining("chronik cluster upgrade finalize");
+        assertThat(metadata.asked).isEmpty();
+    }
+
+    @Test
     void groupsNeedNothing() {
         // Given
         InMemoryMetadata metadata = new InMemoryMetadata(ClusterImage.EMPTY, MetadataVersions.Supported.FIRST_ONLY);

@@ -2,9 +2,7 @@ package io.chronik.metadata.controller.configs;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.SchemaValidationConfig;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -15,20 +13,16 @@ public final class SchemaValidationCheck {
 
     /// `before` and `after` are the topic's own configs, whose single values are valid.
     ///
-    /// @throws InvalidConfigurationException if the settings contradict each other, or a node would ignore them
+    /// @throws InvalidConfigurationException if the settings contradict each other, or the cluster could still
+    ///     roll back to a release that ignores them
     public static void check(ClusterImage image, Map<String, String> before, Map<String, String> after) {
         if (after.isEmpty()) return;
         Optional<String> problem = SchemaValidationConfig.problem(after);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
         if (!SchemaValidationConfig.isEnabled(after) || SchemaValidationConfig.isEnabled(before)) return;
-        List<Integer> older = image.nodes().values().stream()
-                .filter(node -> node.metadataVersions().newest() < MetadataVersions.SCHEMA_REGISTRY)
-                .map(NodeImage::id)
-                .sorted()
-                .toList();
-        if (!older.isEmpty()) {
-            throw new InvalidConfigurationException("Schema validation cannot be switched on, because the nodes "
-                    + older + " run an older release that would ignore it. Upgrade them first.");
+        if (MetadataVersions.finalized(image) < MetadataVersions.SCHEMA_REGISTRY) {
+            throw new InvalidConfigurationException(
+                    MetadataVersions.notFinalized(image, MetadataVersions.SCHEMA_REGISTRY, "Schema validation"));
         }
     }
 }

@@ -6,14 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
-import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.SchemaValidationConfig;
 import io.chronik.metadata.config.SchemaValidationConfig.Level;
 import io.chronik.metadata.config.SchemaValidationConfig.Rule;
 import io.chronik.metadata.config.SchemaValidationConfig.Strategy;
-import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +19,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SchemaValidationCheckTest {
     private static final String STRATEGIES = "io.confluent.kafka.serializers.subject.";
+    private static final ClusterImage FINALIZED = at(MetadataVersions.SCHEMA_REGISTRY);
+
+    private static ClusterImage at(short metadataVersion) {
+        return ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, metadataVersion));
+    }
 
     @Test
     void confluentsSettingsAreUnderstoodAndCanBeTightened() {
@@ -32,7 +35,7 @@ class SchemaValidationCheckTest {
                 "chronik.value.schema.validation", "payload",
                 "chronik.schema.validation.context", "staging");
 
-        SchemaValidationCheck.check(ClusterImage.EMPTY, Map.of(), own);
+        SchemaValidationCheck.check(FINALIZED, Map.of(), own);
 
         assertThat(SchemaValidationConfig.of(own))
                 .isEqualTo(new SchemaValidationConfig(
@@ -51,20 +54,19 @@ class SchemaValidationCheckTest {
     void contradictorySettingsAreRejected(String name, String ours, String confluents) {
         Map<String, String> own = Map.of("chronik." + name, ours, "confluent." + name, confluents);
 
-        assertThatThrownBy(() -> SchemaValidationCheck.check(ClusterImage.EMPTY, Map.of(), own))
+        assertThatThrownBy(() -> SchemaValidationCheck.check(FINALIZED, Map.of(), own))
                 .isInstanceOf(InvalidConfigurationException.class)
                 .hasMessageContaining("chronik." + name + "=" + ours + " contradicts confluent." + name);
     }
 
     @Test
-    void aNodeOfAnOlderReleasePreventsSwitchingValidationOnButNotOff() {
-        ClusterImage image = ClusterImage.EMPTY.apply(
-                new Command.AddNode(new NodeImage(2, 1, Uuid.ONE_UUID, List.of(), null, false)));
+    void anUnfinalizedUpgradePreventsSwitchingValidationOnButNotOff() {
+        ClusterImage image = at(MetadataVersions.SECURITY);
         Map<String, String> on = Map.of("chronik.value.schema.validation", "id");
 
         assertThatThrownBy(() -> SchemaValidationCheck.check(image, Map.of(), on))
                 .isInstanceOf(InvalidConfigurationException.class)
-                .hasMessageContaining("the nodes [2] run an older release");
+                .hasMessageContaining("chronik cluster upgrade finalize");
         assertThatCode(() -> SchemaValidationCheck.check(image, on, Map.of("chronik.value.schema.validation", "off")))
                 .doesNotThrowAnyException();
     }

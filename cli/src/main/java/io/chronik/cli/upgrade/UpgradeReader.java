@@ -1,0 +1,63 @@
+package io.chronik.cli.upgrade;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.UpgradeProgress;
+import io.chronik.metadata.MetadataVersions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.config.ConfigResource;
+
+/// What the nodes report about their releases.
+record UpgradeReader(ClusterNodes members, UpgradeProgress progress, Map<Integer, String> releases) {
+    private static final String RELEASE = "chronik.release";
+    private static final int TIMEOUT_MS = 5_000;
+
+    static UpgradeReader read(Admin admin) {
+        ClusterNodes members = ClusterNodes.of(admin);
+        UpgradeProgress progress = UpgradeProgress.of(admin, members, TIMEOUT_MS);
+        if (progress.supported().isEmpty()) {
+            throw new Failure("no node reports a metadata version (" + UpgradeProgress.FEATURE
+                    + "); check that this is a Chronik cluster, and that its nodes are reachable");
+        }
+        return new UpgradeReader(members, progress, releases(admin, progress));
+    }
+
+    private static Map<Integer, String> releases(Admin admin, UpgradeProgress progress) {
+        List<ConfigResource> nodes = progress.supported().keySet().stream()
+                .map(id -> new ConfigResource(ConfigResource.Type.BROKER, id.toString()))
+                .toList();
+        Map<Integer, String> releases = new HashMap<>();
+        admin.describeConfigs(nodes, new DescribeConfigsOptions().timeoutMs(TIMEOUT_MS))
+                .values()
+                .forEach((node, config) -> {
+                    try {
+                        ConfigEntry release = AdminResults.await(config).get(RELEASE);
+                        if (release != null) releases.put(Integer.valueOf(node.name()), release.value());
+                    } catch (Failure denied) {
+                        // The release is only shown. The decisions use the metadata versions, which need no ACL.
+                    }
+                });
+        return releases;
+    }
+
+    /// The newest version of this command's release or of any node's. So the new release's command shows nodes that
+    /// all run the old one as behind.
+    int newestVersion() {
+        return Math.max(
+                progress.newest(), MetadataVersions.OF_THIS_RELEASE.supported().newest());
+    }
+
+    UpgradeStatus status() {
+        return status(newestVersion());
+    }
+
+    UpgradeStatus status(int targetVersion) {
+        return UpgradeStatus.of(members, progress, releases, targetVersion);
+    }
+}
