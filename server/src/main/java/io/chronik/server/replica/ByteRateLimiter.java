@@ -2,7 +2,7 @@ package io.chronik.server.replica;
 
 /// A token bucket for bytes, with a burst of one second. A caller may take more than is available, because the size
 /// of a fetch is not known in advance. The bucket is then empty until the debt is repaid. Not thread-safe.
-final class ByteRateLimiter {
+public final class ByteRateLimiter {
     private static final double MS_PER_SECOND = 1_000;
 
     private double bytesPerMs;
@@ -10,14 +10,14 @@ final class ByteRateLimiter {
     private long nowMs;
 
     /// Starts full at `nowMs`.
-    ByteRateLimiter(long bytesPerSecond, long nowMs) {
+    public ByteRateLimiter(long bytesPerSecond, long nowMs) {
         this.bytesPerMs = (double) bytesPerSecond / MS_PER_SECOND;
         this.left = (double) bytesPerSecond;
         this.nowMs = nowMs;
     }
 
     /// Any debt is kept, and is repaid at the new rate.
-    void setRate(long bytesPerSecond, long atMs) {
+    public void setRate(long bytesPerSecond, long atMs) {
         advance(atMs);
         bytesPerMs = (double) bytesPerSecond / MS_PER_SECOND;
         left = Math.min(left, (double) bytesPerSecond);
@@ -28,13 +28,13 @@ final class ByteRateLimiter {
         return left <= 0;
     }
 
-    void take(long bytes, long atMs) {
+    public void take(long bytes, long atMs) {
         advance(atMs);
         left -= bytes;
     }
 
     /// How long the bucket stays empty if nothing more is taken.
-    long usedUpForMs(long atMs) {
+    public long usedUpForMs(long atMs) {
         if (!isUsedUp(atMs)) return 0;
         return bytesPerMs == 0 ? Long.MAX_VALUE : (long) (Math.floor(-left / bytesPerMs) + 1);
     }

@@ -18,26 +18,53 @@ public final class ClientPemKeys {
     public static Map<String, String> inline(Map<String, String> properties) throws InvalidKeysException {
         if (!properties.getOrDefault("ssl.keystore.type", "").strip().equalsIgnoreCase("PEM")) return properties;
         KeyFiles files = new KeyFiles(properties);
-        List<KeyEntry> keys = files.keys(files.read());
+        return withKey(
+                properties,
+                files.keys(files.read()),
+                "convert it with `openssl pkcs12 -export` and set ssl.keystore.type=PKCS12");
+    }
+
+    /// The client's `properties` with its key and its trusted certificates as PEM text, whatever their format was, so
+    /// that another machine can use them. Blocks on the disk.
+    public static Map<String, String> inlineAll(Map<String, String> properties) throws InvalidKeysException {
+        KeyFiles files = new KeyFiles(properties);
+        KeyFiles.Content content = files.read();
+        Map<String, String> inline =
+                new LinkedHashMap<>(withKey(properties, files.keys(content), "use an RSA or EC key"));
+        List<X509Certificate> authorities = files.authorities(content);
+        if (authorities.isEmpty()) return inline;
+        inline.remove("ssl.truststore.location");
+        inline.remove("ssl.truststore.password");
+        inline.put("ssl.truststore.type", "PEM");
+        inline.put("ssl.truststore.certificates", pem(authorities));
+        return inline;
+    }
+
+    private static Map<String, String> withKey(Map<String, String> properties, List<KeyEntry> keys, String remedy)
+            throws InvalidKeysException {
         if (keys.isEmpty()) return properties;
         String algorithm = keys.getFirst().algorithm();
         if (!PEM_ALGORITHMS.contains(algorithm))
-            throw new InvalidKeysException("the Kafka client cannot read a key of type " + algorithm
-                    + " from PEM; convert it with" + " `openssl pkcs12 -export` and set ssl.keystore.type=PKCS12");
-        StringBuilder chain = new StringBuilder();
-        try {
-            for (X509Certificate certificate : keys.getFirst().chain())
-                chain.append(Pem.block("CERTIFICATE", certificate.getEncoded()));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a certificate that was read can be written", e);
-        }
+            throw new InvalidKeysException(
+                    "the Kafka client cannot read a key of type " + algorithm + " from PEM; " + remedy);
         Map<String, String> inline = new LinkedHashMap<>(properties);
         REPLACED.forEach(inline::remove);
         inline.put("ssl.keystore.type", "PEM");
         inline.put(
                 "ssl.keystore.key",
                 Pem.block("PRIVATE KEY", keys.getFirst().key().getEncoded()));
-        inline.put("ssl.keystore.certificate.chain", chain.toString());
+        inline.put("ssl.keystore.certificate.chain", pem(keys.getFirst().chain()));
         return inline;
+    }
+
+    private static String pem(List<X509Certificate> certificates) {
+        StringBuilder text = new StringBuilder();
+        try {
+            for (X509Certificate certificate : certificates)
+                text.append(Pem.block("CERTIFICATE", certificate.getEncoded()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a certificate that was read can be written", e);
+        }
+        return text.toString();
     }
 }

@@ -1,0 +1,13 @@
+package io.chronik.links.source;
+
+import org.apache.kafka.common.requests.AbstractResponse;
+
+/// The outcome of a request to the source.
+public sealed interface SourceResponse {
+    /// The records in `body` point into a reused buffer. Call `release` exactly once, on any thread, when they are
+    /// no longer needed.
+    record Received(AbstractResponse body, short version, Runnable release) implements SourceResponse {}
+
+    /// `cause` is one line for the operator.
+    record Failed(String cause) implements SourceResponse {}
+}
