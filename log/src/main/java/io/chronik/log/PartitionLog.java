@@ -8,6 +8,7 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.SyncTask;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -56,6 +57,27 @@ public interface PartitionLog extends AutoCloseable {
     /// start offset. Appends all of `records` or nothing. Throws `LogFailure` if the write fails; none of the
     /// records is then visible, now or later.
     FollowerAppend appendAsFollower(MemoryRecords records, long nowMs);
+
+    /// Appends complete batches from another cluster as the leader, with their offsets and timestamps, and then fills
+    /// the log with empty batches up to `endOffset` (ADR 0077). The topic's limits, timestamp type and compression do
+    /// not apply. The batches are changed in place.
+    ///
+    /// It may append only some of the first batches: when it throws `LogFailure`, or at a gap of more than 2^37
+    /// offsets. The caller continues from the log's end.
+    FollowerAppend appendMirrored(ByteBuffer batches, long endOffset, int leaderEpoch, long nowMs);
+
+    /// Aborts the open transaction of a mirrored producer, at an offset where the source has no batch.
+    void abortInGap(long producerId, int leaderEpoch, long nowMs);
+
+    /// Aborts every open transaction of a mirrored producer, because its marker will never arrive.
+    void abortMirroredTransactions(int leaderEpoch, long nowMs);
+
+    /// While the log is a mirror, `retention.ms` and `retention.bytes` do not apply. It loses only the records below
+    /// its start offset, which follows the source's.
+    void setMirror(boolean mirror);
+
+    /// Whether `cleanup.policy` includes `compact`.
+    boolean isCompacted();
 
     /// Removes everything at or above `endOffset`, including the whole batch that contains it. Used by a follower
     /// whose log has diverged. Durable when it returns.
@@ -120,7 +142,7 @@ public interface PartitionLog extends AutoCloseable {
     /// Closes the log and deletes its files.
     void delete();
 
-    /// The result of a follower's append.
+    /// The result of an append of batches that already have their offsets.
     sealed interface FollowerAppend {
         record Appended(long endOffset) implements FollowerAppend {}
 

@@ -8,6 +8,7 @@ import io.chronik.log.batch.AppendResult.Appended;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.FetchedBatches;
+import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
@@ -15,6 +16,7 @@ import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.RetentionPolicy;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
+import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.producer.ClientAppend;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +72,7 @@ final class SegmentedLog implements PartitionLog {
     private final Consumer<PartitionLog> onClosed;
     private final LogExtent extent;
     private LogSettings settings;
+    private boolean mirror;
     private long writtenBytes;
     private long lastAppendMs;
     private @Nullable Throwable failed;
@@ -217,6 +221,35 @@ final class SegmentedLog implements PartitionLog {
         return new FollowerAppend.Appended(extent.end());
     }
 
+    @Override
+    public FollowerAppend appendMirrored(ByteBuffer batches, long endOffset, int leaderEpoch, long nowMs) {
+        Optional<String> wrong = MirrorAppend.findProblem(batches, extent.end());
+        if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
+        mirrorAppend(leaderEpoch, nowMs).run(batches, endOffset);
+        return new FollowerAppend.Appended(extent.end());
+    }
+
+    @Override
+    public void abortInGap(long producerId, int leaderEpoch, long nowMs) {
+        mirrorAppend(leaderEpoch, nowMs).abort(producerId, 0, RecordBatch.NO_TIMESTAMP);
+    }
+
+    @Override
+    public void abortMirroredTransactions(int leaderEpoch, long nowMs) {
+        for (long producerId : producers.mirroredInTransaction()) {
+            mirrorAppend(leaderEpoch, nowMs).abort(producerId, EndMarker.PROMOTION_EPOCH, nowMs);
+            LOG.atWarn()
+                    .addKeyValue("partition", id())
+                    .addKeyValue("sourceProducerId", MirroredProducerIds.sourceIdOf(producerId))
+                    .log("aborted a transaction that was open at the source when its mirror was promoted");
+        }
+    }
+
+    private MirrorAppend mirrorAppend(int leaderEpoch, long nowMs) {
+        checkWritable();
+        return new MirrorAppend(producers, extent.end(), leaderEpoch, batches -> write(batches, nowMs));
+    }
+
     private void checkWritable() {
         Throwable cause = failed == null ? context.services().failure().get() : failed;
         if (cause != null) throw new LogFailure(id() + " accepts no more appends after a failure", cause, false);
@@ -306,6 +339,16 @@ final class SegmentedLog implements PartitionLog {
         publish();
     }
 
+    @Override
+    public void setMirror(boolean isMirror) {
+        mirror = isMirror;
+    }
+
+    @Override
+    public boolean isCompacted() {
+        return settings.compaction().enabled();
+    }
+
     // ---- Retention ----
 
     @Override
@@ -329,8 +372,8 @@ final class SegmentedLog implements PartitionLog {
         requestCheckpoint();
         // A segment may be deleted only after a snapshot covers its producer state.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
-        long freed = removeOldest(
-                new RetentionPolicy(settings.retention(), extent.start(), removable, nowMs).deletable(segments.all()));
+        RetentionSettings retention = mirror ? new RetentionSettings(false, -1, -1) : settings.retention();
+        long freed = removeOldest(new RetentionPolicy(retention, extent.start(), removable, nowMs).deletable(segments.all()));
         producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));

@@ -3,6 +3,7 @@ package io.chronik.replication;
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
@@ -43,6 +44,7 @@ final class Leading implements ReplicaRole {
     private final long maxLagMs;
     private final ReplicaProgress progress;
     private final IsrProposer proposer;
+    private final MirrorLeading mirror;
     private final PendingAcks leaderAcks = new PendingAcks();
     private final PendingAcks allAcks = new PendingAcks();
 
@@ -63,6 +65,11 @@ final class Leading implements ReplicaRole {
                 replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
         this.proposer = new IsrProposer(progress);
+        this.mirror = new MirrorLeading(replica, this);
+    }
+
+    MirrorLeading mirror() {
+        return mirror;
     }
 
     private int required(int minInSyncReplicas) {
@@ -72,6 +79,7 @@ final class Leading implements ReplicaRole {
     void begin() {
         Assignment assignment = replica.assignment();
         if (assignment.uncleanEpoch() == assignment.leaderEpoch()) logUncleanElection();
+        mirror.abortOpenTransactionsIfPromoted();
         advanceSelf();
         replica.syncIfNeeded();
     }
@@ -101,7 +109,8 @@ final class Leading implements ReplicaRole {
     // ---- Appending ----
 
     void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
-        if (lacksReplicas(acks)) {
+        if (replica.assignment().mirror() != null) rejectAsReadOnly(reply);
+        else if (lacksReplicas(acks)) {
             // Before the reply, after which the caller may reuse the buffer.
             replica.log.onRetriableRejection(records);
             rejectForTooFewReplicas(reply);
@@ -109,8 +118,25 @@ final class Leading implements ReplicaRole {
     }
 
     void appendMarker(EndMarker marker, int transactionVersion, int timeoutMs, AppendReply reply) {
-        if (lacksReplicas(Acks.ALL)) rejectForTooFewReplicas(reply);
+        if (replica.assignment().mirror() != null) onMarkerForMirror(marker, reply);
+        else if (lacksReplicas(Acks.ALL)) rejectForTooFewReplicas(reply);
         else append(() -> appendToLog(marker, transactionVersion), Acks.ALL, timeoutMs, reply);
+    }
+
+    /// A local transaction can include a mirror, but has written nothing to it. Its marker is acknowledged without a
+    /// write, or the transaction could never end.
+    private void onMarkerForMirror(EndMarker marker, AppendReply reply) {
+        LogView log = replica.log.view();
+        if (MirroredProducerIds.contains(marker.producerId())) rejectAsReadOnly(reply);
+        else reply.on(new AppendOutcome.Committed(log.endOffset(), -1, log.startOffset()));
+    }
+
+    private void rejectAsReadOnly(AppendReply reply) {
+        String link = replica.assignment().link();
+        String message = "Topic " + replica.id.topic() + " is a read-only mirror of link " + link
+                + ". To write to it, run `chronik link promote " + link + "`.";
+        reply.on(new AppendOutcome.Rejected(
+                Errors.POLICY_VIOLATION, message, List.of(), replica.log.view().startOffset()));
     }
 
     private boolean lacksReplicas(Acks acks) {
@@ -176,7 +202,7 @@ final class Leading implements ReplicaRole {
         if (acks == Acks.NONE) reply.on(outcome);
     }
 
-    private void afterAppend() {
+    void afterAppend() {
         advanceSelf(); // Without fsync, written records are durable immediately.
         replica.publish();
         replica.requestSync();
@@ -223,6 +249,7 @@ final class Leading implements ReplicaRole {
     private void onProgress() {
         replica.commit(progress.highWatermark());
         allAcks.completeUpTo(replica.highWatermark());
+        mirror.followSourceStart();
         replica.notifyListeners();
     }
 

@@ -7,8 +7,10 @@ import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.sync.DiskSyncer;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -96,13 +98,17 @@ public final class Partition {
     /// Applies the partition's new state from the metadata. An older state than the current one is ignored.
     public void assign(Assignment next) {
         Assignment before = replica.assignment();
-        if (replica.isClosed() || next.partitionEpoch() <= before.partitionEpoch()) return;
+        if (replica.isClosed() || !next.isNewerThan(before)) return;
         replica.assign(next);
+        replica.log.setMirror(next.mirror() != null);
         boolean sameRole = next.leaderEpoch() == before.leaderEpoch()
                 && next.leader() == before.leader()
                 && next.replicas().contains(replica.self) == before.replicas().contains(replica.self);
         if (!sameRole) takeRole(next);
-        else if (replica.role() instanceof Leading leading) leading.onAssigned();
+        else if (replica.role() instanceof Leading leading) {
+            if (next.partitionEpoch() > before.partitionEpoch()) leading.onAssigned();
+            if (before.mirror() != null) leading.mirror().abortOpenTransactionsIfPromoted();
+        }
         replica.publish();
         replica.notifyListeners();
     }
@@ -195,6 +201,9 @@ public final class Partition {
     /// from when the verification was requested. Returns false if the verification is out of date. See
     /// [PartitionLog#admitTransaction].
     public boolean admitTransaction(long producerId, short producerEpoch, boolean ownEpoch, PartitionView asked) {
+        if (replica.assignment().mirror() != null) return true; // Nothing to record: the batch will be rejected.
+        // A mirror keeps no markers, so the log cannot tell whether the transaction has ended since.
+        if (asked.assignment().mirror() != null) return false;
         return replica.role() instanceof Leading
                 && replica.assignment().leaderEpoch() == asked.leaderEpoch()
                 && replica.log.admitTransaction(
@@ -245,6 +254,43 @@ public final class Partition {
         if (replica.role() instanceof Leading leading) leading.onIsrAnswer(proposal, result);
     }
 
+    // ---- Leading a mirror ----
+
+    /// Appends batches from a link's source; see [PartitionLog#appendMirrored]. A partition takes either these or
+    /// its clients' batches, as its assignment says, so the two never interleave.
+    public MirrorResult appendMirrored(ByteBuffer batches, long endOffset, int leaderEpoch) {
+        return asMirror(leaderEpoch, mirror -> mirror.append(batches, endOffset));
+    }
+
+    /// See [PartitionLog#abortInGap].
+    public MirrorResult abortInGap(long producerId, int leaderEpoch) {
+        return asMirror(leaderEpoch, mirror -> mirror.abortInGap(producerId));
+    }
+
+    /// The source's log starts at `startOffset`. The mirror's follows as soon as its high watermark allows.
+    public void onSourceStart(long startOffset, int leaderEpoch) {
+        if (mirrorsIn(leaderEpoch) && replica.role() instanceof Leading leading) {
+            leading.mirror().onSourceStart(startOffset);
+        }
+    }
+
+    /// Whether this replica leads in `leaderEpoch`, and takes batches from a link's source.
+    public boolean mirrorsIn(int leaderEpoch) {
+        return replica.role() instanceof Leading
+                && replica.assignment().leaderEpoch() == leaderEpoch
+                && replica.assignment().copiesFromSource();
+    }
+
+    public boolean isCompacted() {
+        return replica.log.isCompacted();
+    }
+
+    private MirrorResult asMirror(int leaderEpoch, Function<MirrorLeading, MirrorResult> change) {
+        return mirrorsIn(leaderEpoch) && replica.role() instanceof Leading leading
+                ? change.apply(leading.mirror())
+                : new MirrorResult.NotMirroring();
+    }
+
     // ---- Following ----
 
     /// Applies the leader's response to a fetch. Blocks on the disk in the rare case that the log must be
@@ -258,6 +304,7 @@ public final class Partition {
     /// DeleteRecords: advances the log start offset to `offset`, where -1 means the high watermark.
     public DeleteRecordsResult deleteRecordsBefore(long offset) {
         if (!(replica.role() instanceof Leading)) return new DeleteRecordsResult.NotLeader();
+        if (replica.assignment().mirror() != null) return new DeleteRecordsResult.ReadOnly();
         long highWatermark = replica.highWatermark();
         long target = offset == -1 ? highWatermark : offset;
         if (target < 0 || target > highWatermark) return new DeleteRecordsResult.OutOfRange(highWatermark);
@@ -279,6 +326,9 @@ public final class Partition {
         record OutOfRange(long highWatermark) implements DeleteRecordsResult {}
 
         record NotLeader() implements DeleteRecordsResult {}
+
+        /// A mirror's log start offset follows its source's.
+        record ReadOnly() implements DeleteRecordsResult {}
 
         record StorageFailed(String message) implements DeleteRecordsResult {}
     }

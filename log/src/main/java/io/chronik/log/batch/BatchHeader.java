@@ -160,6 +160,17 @@ public final class BatchHeader {
         }
     }
 
+    /// The CRC stays valid.
+    public static void setLeaderEpoch(ByteBuffer buffer, int at, int leaderEpoch) {
+        buffer.putInt(at + LEADER_EPOCH_AT, leaderEpoch);
+    }
+
+    /// Sets the producer id, and recomputes the CRC.
+    public static void setProducerId(ByteBuffer buffer, int at, long producerId) {
+        buffer.putLong(at + PRODUCER_ID_AT, producerId);
+        buffer.putInt(at + CRC_AT, computeCrc(buffer, at));
+    }
+
     /// Sets the timestamp type and the maximum timestamp, and recomputes the CRC.
     public static void stamp(ByteBuffer buffer, int at, boolean logAppendTime, long maxTimestamp) {
         int attributes = attributes(buffer, at) & ~LOG_APPEND_TIME_FLAG;

@@ -7,6 +7,7 @@ import io.chronik.log.batch.AppendResult.Duplicate;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.producer.ProducerEntry.Batch;
 import io.chronik.log.segment.HeaderReplay;
 import java.io.IOException;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// [#active()] and [#isInTransaction] may be called on any thread.
 ///
 /// The number of producers is bounded. Above the limit, the least recently active ones are forgotten, but never one
-/// with an open transaction.
+/// with an open transaction. The producers of a mirror's source never send a request here, so they have state only
+/// during a transaction.
 public final class ProducerStates {
     private final int limit;
     private final Map<Long, ProducerEntry> entries = new ConcurrentHashMap<>(1);
@@ -40,6 +42,7 @@ public final class ProducerStates {
     private final VerifiedTransactions verified = new VerifiedTransactions();
     private final RejectedBatches rejectedBatches = new RejectedBatches();
     private boolean admitsFormer;
+    private long lastEndedMirrored = RecordBatch.NO_PRODUCER_ID;
     /// Null unless [#countIn] was called.
     private @Nullable ProducerMemory memory;
 
@@ -190,10 +193,26 @@ public final class ProducerStates {
     }
 
     /// The header for an abort marker at `offset`, or null if the marker aborts nothing.
-    private EndMarker.@Nullable Began began(EndMarker marker, long offset) {
+    public EndMarker.@Nullable Began began(EndMarker marker, long offset) {
         ProducerEntry entry = entries.get(marker.producerId());
         if (!marker.aborts() || entry == null || entry.open() == null) return null;
         return new EndMarker.Began(entry.open().firstOffset(), unstable.firstOffsetBeside(entry.open(), offset + 1));
+    }
+
+    /// The producer epoch of the producer's open transaction, if it has one.
+    public Optional<Short> epochOfTransaction(long producerId) {
+        return Optional.ofNullable(entries.get(producerId))
+                .filter(entry -> entry.open() != null)
+                .map(ProducerEntry::epoch);
+    }
+
+    /// The mirrored producers that have an open transaction, sorted by id.
+    public List<Long> mirroredInTransaction() {
+        if (!unstable.hasOpen()) return List.of();
+        return all().stream()
+                .filter(entry -> entry.open() != null && MirroredProducerIds.contains(entry.producerId()))
+                .map(ProducerEntry::producerId)
+                .toList();
     }
 
     public LastStableOffset lastStableOffset(long startOffset, long highWatermark) {
@@ -206,6 +225,8 @@ public final class ProducerStates {
     public void onAppended(ByteBuffer buffer, int at, long nowMs) {
         if (!BatchHeader.hasProducerId(buffer, at)) return;
         long producerId = BatchHeader.producerId(buffer, at);
+        boolean mirrored = MirroredProducerIds.contains(producerId);
+        if (mirrored && !BatchHeader.isTransactional(buffer, at) && !BatchHeader.isControl(buffer, at)) return;
         short epoch = BatchHeader.producerEpoch(buffer, at);
         ProducerEntry known = entries.getOrDefault(producerId, ProducerEntry.of(producerId, epoch));
         verified.remove(producerId);
@@ -214,6 +235,7 @@ public final class ProducerStates {
             EndMarker.Written marker = EndMarker.read(buffer, at);
             if (marker != null) onEnded(known, marker, nowMs);
             else if (EndMarker.isEmptied(buffer, at)) keep(known.in(epoch, nowMs));
+            if (mirrored) forgetMirroredBefore(producerId);
             return;
         }
         Batch batch = new Batch(
@@ -230,6 +252,17 @@ public final class ProducerStates {
     private void onEnded(ProducerEntry known, EndMarker.Written marker, long nowMs) {
         if (known.open() != null) unstable.end(known.open(), marker.offset());
         keep(known.ended(marker.marker(), marker.offset(), nowMs));
+    }
+
+    /// Forgets the mirrored producer whose transaction ended before this one's. The last one stays, because an empty
+    /// state means that a truncation has nothing to rebuild.
+    private void forgetMirroredBefore(long producerId) {
+        ProducerEntry before = entries.get(lastEndedMirrored);
+        if (before != null && before.open() == null && lastEndedMirrored != producerId) {
+            entries.remove(lastEndedMirrored);
+            recount();
+        }
+        lastEndedMirrored = producerId;
     }
 
     /// Loads a snapshot, after which the caller replays the log from the snapshot's offset. A transaction that was

@@ -33,6 +33,10 @@ final class UnstableTransactions {
         if (ended.size() > MAX_ENDED) ended.remove();
     }
 
+    boolean hasOpen() {
+        return !open.isEmpty();
+    }
+
     /// The first offset of the oldest open transaction other than `transaction`, or `otherwise` if there is none.
     long firstOffsetBeside(ProducerEntry.Open transaction, long otherwise) {
         for (long firstOffset : open.keySet()) if (firstOffset != transaction.firstOffset()) return firstOffset;

@@ -48,11 +48,17 @@ public final class LateTransactions {
         return ageMs(end) > longestMs + PATIENCE_MS;
     }
 
+    /// A transaction in a mirror stays open for as long as its link lags or is paused, and only the link can end it.
+    public static boolean canHang(PartitionView view) {
+        return view.assignment().mirror() == null;
+    }
+
     /// Logs each hanging transaction once, for the partitions that this node leads.
     void tell(Collection<Partition> partitions) {
         Map<TopicIdPartition, PartitionView> led = new HashMap<>();
         for (Partition partition : partitions) {
-            if (partition.view().leading()) led.put(partition.id(), partition.view());
+            PartitionView view = partition.view();
+            if (view.leading() && canHang(view)) led.put(partition.id(), view);
         }
         Set<TopicIdPartition> news = news(led.entrySet().stream()
                 .collect(Collectors.toMap(

@@ -122,7 +122,10 @@ final class NodeMetricsSource implements MetricsSource {
 
     private static UnstableRecords undecided(LateTransactions late, PartitionView view) {
         LastStableOffset end = view.lso();
-        return new UnstableRecords(view.highWatermark() - end.offset(), late.ageMs(end), late.isLate(end));
+        long records = view.highWatermark() - end.offset();
+        return LateTransactions.canHang(view)
+                ? new UnstableRecords(records, late.ageMs(end), late.isLate(end))
+                : new UnstableRecords(records, 0, false);
     }
 
     private static int storage(JoinedNode now) {

@@ -107,6 +107,7 @@ public final class DeleteRecordsHandler implements ApiHandler {
             case Partition.DeleteRecordsResult.Deleted _ -> Errors.NONE;
             case Partition.DeleteRecordsResult.OutOfRange _ -> Errors.OFFSET_OUT_OF_RANGE;
             case Partition.DeleteRecordsResult.NotLeader _ -> Errors.NOT_LEADER_OR_FOLLOWER;
+            case Partition.DeleteRecordsResult.ReadOnly _ -> Errors.POLICY_VIOLATION;
             case Partition.DeleteRecordsResult.StorageFailed _ -> Errors.KAFKA_STORAGE_ERROR;
         };
     }

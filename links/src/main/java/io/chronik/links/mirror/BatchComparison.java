@@ -1,0 +1,106 @@
+package io.chronik.links.mirror;
+
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.GapBatch;
+import io.chronik.log.batch.MirroredProducerIds;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.LogView;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Objects;
+import org.apache.kafka.common.record.internal.Record;
+
+/// Compares a source's batch with what the mirror has at the same offsets. Either side may have compacted records
+/// away, and each replica of the source does so in its own time, so only what both sides have is evidence.
+final class BatchComparison {
+    enum Verdict {
+        SAME,
+        DIFFERENT,
+        /// The two sides have no record in common.
+        UNKNOWN,
+        /// The source's batch cannot be read.
+        CORRUPT
+    }
+
+    private BatchComparison() {}
+
+    static Verdict compare(ByteBuffer source, LogView log) {
+        if (!BatchHeader.hasValidCrc(source, 0)) return Verdict.CORRUPT;
+        if (GapBatch.isAt(source, 0)) return Verdict.UNKNOWN;
+        Verdict verdict = Verdict.UNKNOWN;
+        long end = Math.min(BatchHeader.lastOffset(source, 0) + 1, log.endOffset());
+        for (long offset = Math.max(BatchHeader.baseOffset(source, 0), log.startOffset()); offset < end; ) {
+            ByteBuffer copy = readBatch(log, offset);
+            if (!copy.hasRemaining() || BatchHeader.lastOffset(copy, 0) < offset) break;
+            Verdict ofBatch = compare(source, copy);
+            if (ofBatch == Verdict.SAME) verdict = ofBatch;
+            else if (ofBatch != Verdict.UNKNOWN) return ofBatch;
+            offset = BatchHeader.lastOffset(copy, 0) + 1;
+        }
+        return verdict;
+    }
+
+    /// The batch that contains `offset`, or the next one if compaction has removed that.
+    static ByteBuffer readBatch(LogView log, long offset) {
+        try (LogSlice slice = log.read(offset, log.endOffset(), 1, true)) {
+            return slice.copy();
+        } catch (IOException e) {
+            throw LogFailure.of("read at offset " + offset, e);
+        }
+    }
+
+    private static Verdict compare(ByteBuffer source, ByteBuffer copy) {
+        if (GapBatch.isAt(copy, 0) || BatchHeader.baseOffset(copy, 0) > BatchHeader.lastOffset(source, 0)) {
+            return Verdict.UNKNOWN;
+        }
+        boolean sameProducer =
+                MirroredProducerIds.of(BatchHeader.producerId(source, 0)) == BatchHeader.producerId(copy, 0)
+                        && BatchHeader.producerEpoch(source, 0) == BatchHeader.producerEpoch(copy, 0);
+        if (!sameProducer || BatchHeader.isControl(source, 0) != BatchHeader.isControl(copy, 0)) {
+            return Verdict.DIFFERENT;
+        }
+        if (hasSameBytes(source, copy)) return Verdict.SAME;
+        try {
+            return compareRecords(source, copy);
+        } catch (RuntimeException malformed) {
+            return Verdict.CORRUPT;
+        }
+    }
+
+    private static boolean hasSameBytes(ByteBuffer source, ByteBuffer copy) {
+        return BatchHeader.recordCount(source, 0) > 0
+                && BatchHeader.baseOffset(source, 0) == BatchHeader.baseOffset(copy, 0)
+                && BatchHeader.baseTimestamp(source, 0) == BatchHeader.baseTimestamp(copy, 0)
+                && BatchHeader.maxTimestamp(source, 0) == BatchHeader.maxTimestamp(copy, 0)
+                && records(source).equals(records(copy));
+    }
+
+    private static ByteBuffer records(ByteBuffer batch) {
+        return batch.slice(BatchHeader.SIZE, batch.limit() - BatchHeader.SIZE);
+    }
+
+    private static Verdict compareRecords(ByteBuffer source, ByteBuffer copy) {
+        boolean marker = BatchHeader.isControl(source, 0);
+        Verdict verdict = Verdict.UNKNOWN;
+        Iterator<Record> copies = SourceBatches.parse(copy).iterator();
+        Record copied = null;
+        for (Record original : SourceBatches.parse(source)) {
+            while ((copied == null || copied.offset() < original.offset()) && copies.hasNext()) copied = copies.next();
+            if (copied == null || copied.offset() != original.offset()) continue;
+            if (!isSame(original, copied, marker)) return Verdict.DIFFERENT;
+            verdict = Verdict.SAME;
+        }
+        return verdict;
+    }
+
+    /// A marker's key says whether it commits or aborts. The rest of an abort marker is written anew.
+    private static boolean isSame(Record original, Record copied, boolean marker) {
+        if (original.timestamp() != copied.timestamp() || !Objects.equals(original.key(), copied.key())) return false;
+        return marker
+                || (Objects.equals(original.value(), copied.value())
+                        && Arrays.equals(original.headers(), copied.headers()));
+    }
+}

@@ -1,0 +1,104 @@
+package io.chronik.replication;
+
+import io.chronik.log.PartitionLog.FollowerAppend;
+import io.chronik.log.disk.LogFailure;
+import java.nio.ByteBuffer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The part of the [Leading] role that writes for a link (ADR 0077): it appends the source's batches, follows the
+/// source's log start offset, and aborts the source's open transactions when the mirror is promoted. Runs on the
+/// partition's lane.
+final class MirrorLeading {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorLeading.class);
+    private static final long RETRY_MS = 1_000;
+
+    private final ReplicaState replica;
+    private final Leading leading;
+    private long sourceStartOffset;
+    private boolean retrying;
+
+    MirrorLeading(ReplicaState replica, Leading leading) {
+        this.replica = replica;
+        this.leading = leading;
+    }
+
+    MirrorResult append(ByteBuffer batches, long endOffset) {
+        return write(() -> switch (replica.log.appendMirrored(batches, endOffset, leaderEpoch(), nowMs())) {
+            case FollowerAppend.Appended _ -> new MirrorResult.Done();
+            case FollowerAppend.Rejected(String why) -> new MirrorResult.Invalid(why);
+        });
+    }
+
+    MirrorResult abortInGap(long producerId) {
+        return write(() -> {
+            replica.log.abortInGap(producerId, leaderEpoch(), nowMs());
+            return new MirrorResult.Done();
+        });
+    }
+
+    /// Needs neither the source nor any state outside the log, so every leader of a promoted mirror does it, before
+    /// it takes anything from a client.
+    void abortOpenTransactionsIfPromoted() {
+        if (replica.assignment().copiesFromSource() || retrying) return;
+        MirrorResult result = write(() -> {
+            replica.log.abortMirroredTransactions(leaderEpoch(), nowMs());
+            return new MirrorResult.Done();
+        });
+        if (!(result instanceof MirrorResult.StorageFailed(String message))) return;
+        LOG.atWarn()
+                .addKeyValue("partition", replica.id)
+                .addKeyValue("cause", message)
+                .log("could not abort the open transactions of a promoted mirror; retrying");
+        retrying = true;
+        replica.lane.after(RETRY_MS, () -> {
+            retrying = false;
+            if (replica.role() == leading) abortOpenTransactionsIfPromoted();
+        });
+    }
+
+    private MirrorResult write(Supplier<MirrorResult> change) {
+        long endBefore = replica.log.view().endOffset();
+        MirrorResult result;
+        try {
+            result = change.get();
+        } catch (LogFailure failure) {
+            result = new MirrorResult.StorageFailed(String.valueOf(failure.getMessage()));
+        }
+        if (replica.log.view().endOffset() > endBefore) leading.afterAppend();
+        return result;
+    }
+
+    void onSourceStart(long startOffset) {
+        sourceStartOffset = Math.max(sourceStartOffset, startOffset);
+        if (followSourceStart()) replica.notifyListeners(); // Followers wait for the new log start offset.
+    }
+
+    /// Adopts the source's log start offset once that is committed here. Returns whether the start has moved.
+    boolean followSourceStart() {
+        if (sourceStartOffset <= replica.log.view().startOffset() || sourceStartOffset > replica.highWatermark()) {
+            return false;
+        }
+        try {
+            replica.log.advanceStartOffset(sourceStartOffset);
+            replica.publish();
+            return true;
+        } catch (LogFailure failure) {
+            LOG.atWarn()
+                    .addKeyValue("partition", replica.id)
+                    .setCause(failure)
+                    .log("a mirror could not advance its log start offset; retrying after the next fetch");
+            sourceStartOffset = 0;
+            return false;
+        }
+    }
+
+    private int leaderEpoch() {
+        return replica.assignment().leaderEpoch();
+    }
+
+    private long nowMs() {
+        return replica.wallClock.nowMs();
+    }
+}
