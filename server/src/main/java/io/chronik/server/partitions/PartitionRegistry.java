@@ -175,7 +175,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
             TopicIdPartition id = new TopicIdPartition(topic.id(), index, topic.name());
             boolean here = state.replicas().contains(nodeId);
             Partition partition = here ? partitions.get(id) : partitions.remove(id);
-            if (partition != null) roles.assign(partition, state);
+            if (partition != null) roles.assign(partition, state, latest.links());
             if (partition == null && here) absent.add(index);
             if (partition != null && !here) steps.closed.add(partition);
         }
@@ -246,13 +246,18 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     /// Applies the latest assignment, because an image that arrived while the log was opening did not find this
     /// replica.
     private void afterOpening(Partition partition) {
-        Optional<PartitionImage> state = assigned(partition.id());
-        if (state.isPresent()) roles.assign(partition, state.get());
+        ClusterImage image = latest;
+        Optional<PartitionImage> state = assigned(partition.id(), image);
+        if (state.isPresent()) roles.assign(partition, state.get(), image.links());
         else if (partitions.remove(partition.id(), partition)) delete(partition).join();
     }
 
     private Optional<PartitionImage> assigned(TopicIdPartition id) {
-        return latest.topic(id.topicId())
+        return assigned(id, latest);
+    }
+
+    private Optional<PartitionImage> assigned(TopicIdPartition id, ClusterImage image) {
+        return image.topic(id.topicId())
                 .filter(topic -> id.partition() < topic.partitions().size())
                 .map(topic -> topic.partitions().get(id.partition()))
                 .filter(state -> state.replicas().contains(nodeId));

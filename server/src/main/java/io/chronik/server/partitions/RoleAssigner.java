@@ -1,7 +1,9 @@
 package io.chronik.server.partitions;
 
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.link.LinksImage;
 import io.chronik.replication.Assignment;
+import io.chronik.replication.MirrorRole;
 import io.chronik.replication.Partition;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,14 +17,18 @@ final class RoleAssigner {
         listeners.add(listener);
     }
 
-    void assign(Partition partition, PartitionImage state) {
+    /// `state` and `links` must be from the same image.
+    void assign(Partition partition, PartitionImage state, LinksImage links) {
         Assignment assignment = new Assignment(
                 state.replicas(),
                 state.isr(),
                 state.leader(),
                 state.leaderEpoch(),
                 state.partitionEpoch(),
-                state.uncleanEpoch());
+                state.uncleanEpoch(),
+                links.readOnlyMirror(partition.id().topicId())
+                        .map(mirror -> new MirrorRole(mirror.link(), mirror.isCutOver()))
+                        .orElse(null));
         partition.lane().execute(() -> {
             int epochBefore = partition.view().leaderEpoch();
             partition.assign(assignment);
