@@ -132,19 +132,17 @@ final class MirrorAppend {
         long producerId = MirroredProducerIds.of(BatchHeader.producerId(batches, at));
         EndMarker.Written source = EndMarker.read(batches, at);
         if (source == null && producers.epochOfTransaction(producerId).isEmpty()) return addRun(batches, at);
-        int coordinatorEpoch = source == null || source.marker().isOfPromotion()
-                ? 0
-                : source.marker().coordinatorEpoch();
+        int coordinatorEpoch = source == null ? 0 : source.marker().coordinatorEpoch();
         EndMarker abort = new EndMarker(producerId, BatchHeader.producerEpoch(batches, at), coordinatorEpoch, true);
         addAbort(abort, Math.max(RecordBatch.NO_TIMESTAMP, BatchHeader.maxTimestamp(batches, at)));
         return at + size;
     }
 
     /// Aborts the producer's open transaction at the end of the log. Does nothing if it has none.
-    void abort(long producerId, int coordinatorEpoch, long timestampMs) {
+    void abort(long producerId, long timestampMs) {
         producers
                 .epochOfTransaction(producerId)
-                .ifPresent(epoch -> addAbort(new EndMarker(producerId, epoch, coordinatorEpoch, true), timestampMs));
+                .ifPresent(epoch -> addAbort(new EndMarker(producerId, epoch, 0, true), timestampMs));
         flush();
     }
 

@@ -58,9 +58,9 @@ public interface PartitionLog extends AutoCloseable {
     /// records is then visible, now or later.
     FollowerAppend appendAsFollower(MemoryRecords records, long nowMs);
 
-    /// Appends complete batches from another cluster as the leader, with their offsets and timestamps, and then fills
-    /// the log with empty batches up to `endOffset` (ADR 0077). The topic's limits, timestamp type and compression do
-    /// not apply. The batches are changed in place.
+    /// Appends complete batches from another cluster as the leader, with their offsets and timestamps, and then
+    /// fills the log with empty batches up to `endOffset` (ADR 0077). The topic's limits, timestamp type and
+    /// compression do not apply. The batches are changed in place.
     ///
     /// It may append only some of the first batches: when it throws `LogFailure`, or at a gap of more than 2^37
     /// offsets. The caller continues from the log's end.

@@ -231,13 +231,13 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void abortInGap(long producerId, int leaderEpoch, long nowMs) {
-        mirrorAppend(leaderEpoch, nowMs).abort(producerId, 0, RecordBatch.NO_TIMESTAMP);
+        mirrorAppend(leaderEpoch, nowMs).abort(producerId, RecordBatch.NO_TIMESTAMP);
     }
 
     @Override
     public void abortMirroredTransactions(int leaderEpoch, long nowMs) {
         for (long producerId : producers.mirroredInTransaction()) {
-            mirrorAppend(leaderEpoch, nowMs).abort(producerId, EndMarker.PROMOTION_EPOCH, nowMs);
+            mirrorAppend(leaderEpoch, nowMs).abort(producerId, nowMs);
             LOG.atWarn()
                     .addKeyValue("partition", id())
                     .addKeyValue("sourceProducerId", MirroredProducerIds.sourceIdOf(producerId))
@@ -373,7 +373,8 @@ final class SegmentedLog implements PartitionLog {
         // A segment may be deleted only after a snapshot covers its producer state.
         long removable = producers.isEmpty() ? highWatermark : Math.min(highWatermark, checkpoints.recoveryPoint());
         RetentionSettings retention = mirror ? new RetentionSettings(false, -1, -1) : settings.retention();
-        long freed = removeOldest(new RetentionPolicy(retention, extent.start(), removable, nowMs).deletable(segments.all()));
+        long freed = removeOldest(
+                new RetentionPolicy(retention, extent.start(), removable, nowMs).deletable(segments.all()));
         producers.expire(nowMs - context.services().options().producerIdExpirationMs());
         if (settings.durability() == Durability.PAGE_CACHE && synced.endOffset() < extent.end()) {
             onSynced(synced.syncNow(view));

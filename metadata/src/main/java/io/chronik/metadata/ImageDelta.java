@@ -97,6 +97,8 @@ public record ImageDelta(
                 case Command.Noop _, Command.AllocateProducerIds _, Command.SetFeature _ -> {}
                 case SecurityCommand _ -> security = true;
                 case LinkCommand.SetMirror set -> allPartitions(set.mirror().topicId());
+                case LinkCommand.RemoveLink(String name) ->
+                    image.links().mirrorsOf(name).forEach(mirror -> allPartitions(mirror.topicId()));
                 case LinkCommand _ -> {}
                 case Command.CreateTopic create -> whole(create.id(), create.name());
                 case Command.DeleteTopic(Uuid id) ->

@@ -109,7 +109,7 @@ final class Leading implements ReplicaRole {
     // ---- Appending ----
 
     void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
-        if (replica.assignment().mirror() != null) rejectAsReadOnly(reply);
+        if (replica.assignment().isMirror()) rejectAsReadOnly(reply);
         else if (lacksReplicas(acks)) {
             // Before the reply, after which the caller may reuse the buffer.
             replica.log.onRetriableRejection(records);
@@ -118,7 +118,7 @@ final class Leading implements ReplicaRole {
     }
 
     void appendMarker(EndMarker marker, int transactionVersion, int timeoutMs, AppendReply reply) {
-        if (replica.assignment().mirror() != null) onMarkerForMirror(marker, reply);
+        if (replica.assignment().isMirror()) onMarkerForMirror(marker, reply);
         else if (lacksReplicas(Acks.ALL)) rejectForTooFewReplicas(reply);
         else append(() -> appendToLog(marker, transactionVersion), Acks.ALL, timeoutMs, reply);
     }

@@ -41,7 +41,7 @@ final class MirrorLeading {
     /// Needs neither the source nor any state outside the log, so every leader of a promoted mirror does it, before
     /// it takes anything from a client.
     void abortOpenTransactionsIfPromoted() {
-        if (replica.assignment().copiesFromSource() || retrying) return;
+        if (replica.assignment().isMirror() || retrying) return;
         MirrorResult result = write(() -> {
             replica.log.abortMirroredTransactions(leaderEpoch(), nowMs());
             return new MirrorResult.Done();

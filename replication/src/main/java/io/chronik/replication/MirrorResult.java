@@ -5,7 +5,7 @@ public sealed interface MirrorResult {
     /// The change is in the leader's log, and is committed like any other append.
     record Done() implements MirrorResult {}
 
-    /// The replica does not lead in the link's epoch, or the mirror is being promoted. Nothing was appended.
+    /// The replica does not lead in the link's epoch, or the mirror has been promoted. Nothing was appended.
     record NotMirroring() implements MirrorResult {}
 
     /// The source's bytes are not valid batches that continue the log. Nothing was appended.

@@ -100,14 +100,14 @@ public final class Partition {
         Assignment before = replica.assignment();
         if (replica.isClosed() || !next.isNewerThan(before)) return;
         replica.assign(next);
-        replica.log.setMirror(next.mirror() != null);
+        replica.log.setMirror(next.isMirror());
         boolean sameRole = next.leaderEpoch() == before.leaderEpoch()
                 && next.leader() == before.leader()
                 && next.replicas().contains(replica.self) == before.replicas().contains(replica.self);
         if (!sameRole) takeRole(next);
         else if (replica.role() instanceof Leading leading) {
             if (next.partitionEpoch() > before.partitionEpoch()) leading.onAssigned();
-            if (before.mirror() != null) leading.mirror().abortOpenTransactionsIfPromoted();
+            if (before.isMirror()) leading.mirror().abortOpenTransactionsIfPromoted();
         }
         replica.publish();
         replica.notifyListeners();
@@ -201,9 +201,9 @@ public final class Partition {
     /// from when the verification was requested. Returns false if the verification is out of date. See
     /// [PartitionLog#admitTransaction].
     public boolean admitTransaction(long producerId, short producerEpoch, boolean ownEpoch, PartitionView asked) {
-        if (replica.assignment().mirror() != null) return true; // Nothing to record: the batch will be rejected.
+        if (replica.assignment().isMirror()) return true; // Nothing to record: the batch will be rejected.
         // A mirror keeps no markers, so the log cannot tell whether the transaction has ended since.
-        if (asked.assignment().mirror() != null) return false;
+        if (asked.assignment().isMirror()) return false;
         return replica.role() instanceof Leading
                 && replica.assignment().leaderEpoch() == asked.leaderEpoch()
                 && replica.log.admitTransaction(
@@ -278,7 +278,7 @@ public final class Partition {
     public boolean mirrorsIn(int leaderEpoch) {
         return replica.role() instanceof Leading
                 && replica.assignment().leaderEpoch() == leaderEpoch
-                && replica.assignment().copiesFromSource();
+                && replica.assignment().isMirror();
     }
 
     public boolean isCompacted() {
@@ -304,7 +304,7 @@ public final class Partition {
     /// DeleteRecords: advances the log start offset to `offset`, where -1 means the high watermark.
     public DeleteRecordsResult deleteRecordsBefore(long offset) {
         if (!(replica.role() instanceof Leading)) return new DeleteRecordsResult.NotLeader();
-        if (replica.assignment().mirror() != null) return new DeleteRecordsResult.ReadOnly();
+        if (replica.assignment().isMirror()) return new DeleteRecordsResult.ReadOnly();
         long highWatermark = replica.highWatermark();
         long target = offset == -1 ? highWatermark : offset;
         if (target < 0 || target > highWatermark) return new DeleteRecordsResult.OutOfRange(highWatermark);

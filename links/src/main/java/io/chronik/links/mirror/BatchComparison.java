@@ -44,7 +44,7 @@ final class BatchComparison {
     }
 
     /// The batch that contains `offset`, or the next one if compaction has removed that.
-    static ByteBuffer readBatch(LogView log, long offset) {
+    private static ByteBuffer readBatch(LogView log, long offset) {
         try (LogSlice slice = log.read(offset, log.endOffset(), 1, true)) {
             return slice.copy();
         } catch (IOException e) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 /// Checks that the source still has what the mirror ends with. A source that has truncated its log and grown again
 /// has other records there.
 ///
-/// Usually the last batch decides. If compaction has left no record of it on both sides, the check steps back, further
-/// each time, until it finds one or reaches the start of a log.
+/// Usually the last batch decides. If compaction has left no record of it on both sides, the check steps back,
+/// further each time, until it finds one or reaches the start of a log.
 final class EndCheck implements SourceScan {
     private static final int STEP_FACTOR = 16;
 

@@ -5,8 +5,8 @@ import org.apache.kafka.common.Uuid;
 /// Why a partition cannot be mirrored any further. It concerns the offsets in [fromOffset, toOffset). `message`
 /// gives the cause and the remedy, without the partition's name.
 public record MirrorFailure(Cause cause, long fromOffset, long toOffset, String message) {
-    private static final String REMEDY = " Delete the mirror topic to copy it again, or keep what it has with"
-            + " `chronik link promote --force`.";
+    private static final String REMEDY =
+            " Delete the mirror topic to copy it again, or keep what it has with" + " `chronik link promote --force`.";
 
     public enum Cause {
         TRUNCATED,

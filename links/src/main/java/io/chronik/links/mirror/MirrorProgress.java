@@ -39,8 +39,8 @@ public record MirrorProgress(
     static List<OpenTransaction> openIn(LogView log) {
         return log.producers().stream()
                 .filter(each -> each.transactionStart() >= 0 && MirroredProducerIds.contains(each.producerId()))
-                .map(each -> new OpenTransaction(
-                        MirroredProducerIds.sourceIdOf(each.producerId()), each.transactionStart()))
+                .map(each ->
+                        new OpenTransaction(MirroredProducerIds.sourceIdOf(each.producerId()), each.transactionStart()))
                 .sorted(Comparator.comparingLong(OpenTransaction::firstOffset))
                 .toList();
     }

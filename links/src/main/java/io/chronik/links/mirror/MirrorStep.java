@@ -14,6 +14,6 @@ public sealed interface MirrorStep {
     /// The partition cannot be mirrored any further. Its log holds only what was copied before the failure.
     record Stopped(MirrorFailure failure) implements MirrorStep {}
 
-    /// The replica no longer leads in this epoch, or the mirror is being promoted.
+    /// The replica no longer leads in this epoch, or the mirror has been promoted.
     record Ended() implements MirrorStep {}
 }

@@ -12,7 +12,8 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /// Appends the source's batches to the partition, and limits how far the leader gets ahead of its disk and its
-/// followers. Without that limit a fast source would push the followers out of the ISR. Runs on the partition's lane.
+/// followers. Without that limit a fast source would push the followers out of the ISR. Runs on the partition's
+/// lane.
 final class MirrorWriter {
     static final long MAX_UNCOMMITTED_BYTES = 32 << 20;
     private static final int MAX_UNCOMMITTED_APPENDS = 1_024;

@@ -17,15 +17,16 @@ import org.jspecify.annotations.Nullable;
 /// [#problem()] run on the partition's lane.
 ///
 /// ```
-///   CHECKING ──the source has our last batch──▶ COPYING ──a gap in an open transaction──▶ SEARCHING ──▶ COPYING
-///      ▲  └──it has another──▶ STOPPED             │
-///      └──an interruption, a new source epoch──────┤
-///                                                  └──out of range──▶ LISTING ──truncated or expired──▶ STOPPED
+///   CHECKING ──same last batch──▶ COPYING ──a gap in an open transaction──▶ SEARCHING ──▶ COPYING
+///      │   ◀──an interruption,─────┤
+///      │      or a new epoch       └──out of range──▶ LISTING ──truncated or expired──▶ STOPPED
+///      └──another last batch──▶ STOPPED
 /// ```
 ///
 /// ## Invariants
 ///
-/// - The mirror's log is the only position. Nothing is stored elsewhere, so a failover cannot skip or repeat a batch.
+/// - The mirror's log is the only position. Nothing is stored elsewhere, so a failover cannot skip or repeat a
+///   batch.
 /// - A source can replace records only in a new leader epoch. A response that starts in an epoch that has not been
 ///   seen is appended only after an [EndCheck], and so is the first one after any interruption.
 /// - An offset is skipped only if the source shows that it has no batch there.
@@ -40,6 +41,7 @@ public final class PartitionMirror {
     private static final long RETRY_MS = 100;
     private static final long STORAGE_RETRY_MS = 1_000;
     private static final long COMMIT_WAIT_MS = 5;
+    private static final String REPARTITION_SUFFIX = "-repartition";
     private static final long NEVER = Long.MIN_VALUE;
 
     private final Partition partition;
@@ -68,7 +70,8 @@ public final class PartitionMirror {
 
     private record Source(long startOffset, long highWatermark) {}
 
-    /// `sourceTopicId` is the id that the topic had at the source when the mirror was created, or zero if it had none.
+    /// `sourceTopicId` is the id that the topic had at the source when the mirror was created, or zero if it had
+    /// none.
     public PartitionMirror(Partition partition, int leaderEpoch, Uuid sourceTopicId) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
@@ -99,8 +102,14 @@ public final class PartitionMirror {
         return new MirrorStep.Fetch(offset);
     }
 
-    /// Whether nothing has been copied yet. The log then holds at most the first part of a very large gap.
+    /// Whether the mirror may skip to the source's log start offset. Kafka Streams deletes the records of a
+    /// repartition topic as soon as it has processed them, so nobody misses those.
     private boolean mayStartAnywhere() {
+        return hasCopiedNothing() || partition.id().topic().endsWith(REPARTITION_SUFFIX);
+    }
+
+    /// The log may already hold the first part of a very large gap.
+    private boolean hasCopiedNothing() {
         LogView log = log();
         return !attached
                 && log.startOffset() == 0
@@ -154,9 +163,9 @@ public final class PartitionMirror {
         return copy(batches, endOffset);
     }
 
-    /// How far an empty response shows the source to have no batches. Compaction can remove the last batches of a log.
-    /// A response can also be empty because of a limit, and skipping offsets then would lose records, so every sign
-    /// has to agree.
+    /// How far an empty response shows the source to have no batches. Compaction can remove the last batches of a
+    /// log. A response can also be empty because of a limit, and skipping offsets then would lose records, so every
+    /// sign has to agree.
     private long endOfEmpty(SourceFetch fetched) {
         boolean looksLikeGap = fetched.exhaustive()
                 && fetched.highWatermark() > fetchOffset
@@ -207,7 +216,8 @@ public final class PartitionMirror {
         long timestampMs = lastTimestampMs;
         for (int at = 0; at < batches.limit(); at = SourceBatches.after(batches, at)) {
             boolean isCopied = BatchHeader.lastOffset(batches, at) < endOffset;
-            if (isCopied && BatchHeader.maxTimestamp(batches, at) >= 0) timestampMs = BatchHeader.maxTimestamp(batches, at);
+            if (isCopied && BatchHeader.maxTimestamp(batches, at) >= 0)
+                timestampMs = BatchHeader.maxTimestamp(batches, at);
         }
         if (scan == null || lastTimestampMs < 0) lastTimestampMs = timestampMs;
     }

@@ -21,7 +21,8 @@ final class SourceBatches {
         return records.slice(records.position(), at - records.position());
     }
 
-    /// Why `records`, which were fetched at `offset`, begin with no complete v2 batch. Empty if they are merely cut off.
+    /// Why `records`, which were fetched at `offset`, begin with no complete v2 batch. Empty if they are merely cut
+    /// off.
     static Optional<MirrorFailure> findProblem(ByteBuffer records, long offset) {
         int at = records.position();
         if (records.remaining() <= BatchHeader.MAGIC_AT) return Optional.empty();
@@ -61,8 +62,8 @@ final class SourceBatches {
         return epoch;
     }
 
-    /// The records of `batch` from `offset` on, as a batch that starts there. Empty if it has none. Needed for sources
-    /// that form their batches anew for each fetch.
+    /// The records of `batch` from `offset` on, as a batch that starts there. Empty if it has none. Needed for
+    /// sources that form their batches anew for each fetch.
     static ByteBuffer rest(ByteBuffer batch, long offset) {
         RecordBatch whole = parse(batch);
         try (MemoryRecordsBuilder rest = MemoryRecords.builder(

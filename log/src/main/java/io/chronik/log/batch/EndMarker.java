@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// An abort marker also carries the transaction's first offset in a record header, which consumers ignore. A
 /// segment's transaction index can therefore be rebuilt from that segment alone (ADR 0047).
 public record EndMarker(long producerId, short producerEpoch, int coordinatorEpoch, boolean aborts) {
-    /// The coordinator epoch of the markers that abort a source's open transactions when a mirror is promoted.
-    public static final int PROMOTION_EPOCH = Integer.MAX_VALUE;
-
     private static final byte[] HEADER = "began".getBytes(StandardCharsets.US_ASCII);
     private static final int HEADER_VALUE_BYTES = 2 * Long.BYTES;
 
@@ -38,10 +35,6 @@ public record EndMarker(long producerId, short producerEpoch, int coordinatorEpo
     /// Whether the producer id and epoch are valid.
     public boolean hasProducer() {
         return producerId >= 0 && producerEpoch >= 0;
-    }
-
-    public boolean isOfPromotion() {
-        return coordinatorEpoch == PROMOTION_EPOCH;
     }
 
     /// Parses `records`, which must be one transaction marker.

@@ -171,7 +171,8 @@ final class ReplicaCoordinatorLog implements CoordinatorLog {
         workers.execute(() -> partition.lane().execute(() -> {
             switch (partition.deleteRecordsBefore(offset)) {
                 case Partition.DeleteRecordsResult.Deleted _ -> done.complete(null);
-                case Partition.DeleteRecordsResult.NotLeader _, Partition.DeleteRecordsResult.ReadOnly _ -> done.completeExceptionally(notLeader(id));
+                case Partition.DeleteRecordsResult.NotLeader _, Partition.DeleteRecordsResult.ReadOnly _ ->
+                    done.completeExceptionally(notLeader(id));
                 case Partition.DeleteRecordsResult.OutOfRange _ ->
                     done.completeExceptionally(new OffsetOutOfRangeException("offset " + offset + " of " + id));
                 case Partition.DeleteRecordsResult.StorageFailed(var message) ->

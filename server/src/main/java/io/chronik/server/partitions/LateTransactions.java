@@ -50,7 +50,7 @@ public final class LateTransactions {
 
     /// A transaction in a mirror stays open for as long as its link lags or is paused, and only the link can end it.
     public static boolean canHang(PartitionView view) {
-        return view.assignment().mirror() == null;
+        return !view.assignment().isMirror();
     }
 
     /// Logs each hanging transaction once, for the partitions that this node leads.

@@ -3,7 +3,6 @@ package io.chronik.server.partitions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.replication.Assignment;
-import io.chronik.replication.MirrorRole;
 import io.chronik.replication.Partition;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,9 +25,7 @@ final class RoleAssigner {
                 state.leaderEpoch(),
                 state.partitionEpoch(),
                 state.uncleanEpoch(),
-                links.readOnlyMirror(partition.id().topicId())
-                        .map(mirror -> new MirrorRole(mirror.link(), mirror.isCutOver()))
-                        .orElse(null));
+                links.linkOf(partition.id().topicId()).orElse(null));
         partition.lane().execute(() -> {
             int epochBefore = partition.view().leaderEpoch();
             partition.assign(assignment);
