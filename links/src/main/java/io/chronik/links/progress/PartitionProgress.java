@@ -31,7 +31,6 @@ public record PartitionProgress(
 
     public static final long UNKNOWN = -1;
 
-    /// The order is part of the format between nodes.
     public enum State {
         /// The leader has not had a response for this partition from the source yet.
         STARTING,
@@ -58,6 +57,23 @@ public record PartitionProgress(
                 0,
                 false,
                 error);
+    }
+
+    /// The source's end offset was wanted fresh, and could not be looked up because of `problem`.
+    public PartitionProgress withoutSourceEnd(String problem) {
+        return new PartitionProgress(
+                topicId,
+                partition,
+                leaderId,
+                state,
+                mirroredEndOffset,
+                logEndOffset,
+                UNKNOWN,
+                UNKNOWN,
+                lagMs,
+                openTransactions,
+                tombstoneRisk,
+                error.isEmpty() ? problem : error);
     }
 
     /// The offsets that the source has and this cluster has not committed, or -1 if that is unknown.

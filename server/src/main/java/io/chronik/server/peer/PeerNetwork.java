@@ -25,6 +25,12 @@ public interface PeerNetwork extends AutoCloseable {
         REGISTRY_READS,
         /// The requests with which the schema registry's leader confirms that it still leads.
         REGISTRY_PROBES,
+        /// Requests for the progress of a cluster link's partitions.
+        LINK_STATUS,
+        /// The same where the leader first waits for the link's source.
+        LINK_PROBES,
+        /// The demands by which nodes divide a link's throttle.
+        LINK_THROTTLE,
         PROBE
     }
 

@@ -1,0 +1,257 @@
+package io.chronik.links.fetch;
+
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.links.mirror.MirrorFailure;
+import io.chronik.links.mirror.MirrorStep;
+import io.chronik.links.mirror.PartitionMirror;
+import io.chronik.links.mirror.SourceFetch;
+import io.chronik.replication.Partition;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+
+/// Drives the [PartitionMirror] of one partition in one local leader epoch. Owned by the link's thread, it hands each
+/// event to the partition's lane, and gets the next step back as an event.
+///
+/// Every event takes a new ticket. A response, a timer or a step that carries an older one is dropped, so the mirror
+/// has one request outstanding.
+final class MirrorTask {
+    /// The partition's assignment can lag behind the metadata for a moment.
+    private static final long ENDED_RETRY_MS = 100;
+    /// An idle partition's mirror is given an unchanged response only this often.
+    private static final long IDLE_DELIVERY_MS = 5_000;
+
+    interface Listener {
+        void onNeedsOffsets(MirrorTask task, SourceLeader leader);
+
+        void onFailed(MirrorTask task, MirrorFailure failure);
+    }
+
+    private final Partition partition;
+    private final int leaderEpoch;
+    private final Uuid sourceTopicId;
+    private final FetcherEvents events;
+    private final Listener listener;
+    private final TaskStatus status;
+    private final Backoff backoff = new Backoff();
+    private PartitionMirror mirror;
+    private @Nullable SourceLeader leader;
+    private boolean active;
+    private boolean failed;
+    private long ticket;
+    private long fetchOffset = -1;
+    private long readyAtMs;
+    private @Nullable SourceFetch lastIdle;
+    private long lastIdleMs;
+
+    /// Starts inactive.
+    MirrorTask(
+            Partition partition,
+            int leaderEpoch,
+            Uuid sourceTopicId,
+            FetcherEvents events,
+            CopiedTotals totals,
+            Listener listener) {
+        this.partition = partition;
+        this.leaderEpoch = leaderEpoch;
+        this.sourceTopicId = sourceTopicId;
+        this.events = events;
+        this.listener = listener;
+        this.mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId);
+        this.status = new TaskStatus(partition, mirror, totals);
+    }
+
+    boolean isFor(Partition replica, int epoch) {
+        return partition.equals(replica) && leaderEpoch == epoch;
+    }
+
+    Uuid topicId() {
+        return partition.id().topicId();
+    }
+
+    TopicPartition name() {
+        return partition.id().topicPartition();
+    }
+
+    Uuid sourceTopicId() {
+        return sourceTopicId;
+    }
+
+    /// Any thread.
+    TaskStatus status() {
+        return status;
+    }
+
+    @Nullable
+    SourceLeader leader() {
+        return leader;
+    }
+
+    SourceLeader requireLeader() {
+        return requireNonNull(leader);
+    }
+
+    long ticket() {
+        return ticket;
+    }
+
+    boolean holds(long earlierTicket) {
+        return ticket == earlierTicket;
+    }
+
+    /// The offset to fetch now, or -1.
+    long fetchOffset() {
+        return fetchOffset;
+    }
+
+    /// When a partition that has no fetch offset is likely to have one.
+    long readyInMs(long nowMs) {
+        return isRunning() ? readyAtMs - nowMs : Long.MAX_VALUE;
+    }
+
+    private boolean isRunning() {
+        return active && !failed;
+    }
+
+    // ---- Metadata ----
+
+    /// Whether the topic's state allows copying. An inactive task only reports its progress.
+    void setActive(boolean mirroring) {
+        if (active == mirroring) return;
+        active = mirroring;
+        if (mirroring) {
+            restart();
+        } else {
+            cancel();
+            partition.lane().execute(status::onStopped);
+        }
+    }
+
+    /// Begins anew at the end of the log, and forgets any failure.
+    void restart() {
+        if (!active) return;
+        status.countBytes();
+        failed = false;
+        lastIdle = null;
+        mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId);
+        status.onStarted(mirror);
+        partition.lane().execute(status::onRunning);
+        tell(PartitionMirror::next);
+    }
+
+    /// The partition's leader at the source has changed, or is unknown.
+    void onLeader(@Nullable SourceLeader changed) {
+        leader = changed;
+        lastIdle = null;
+        backoff.reset();
+        if (isRunning()) tell(PartitionMirror::onInterrupted);
+    }
+
+    void onRecreated(Uuid currentTopicId) {
+        status.onProblem("the topic was deleted and recreated at the source");
+        if (isRunning()) tell(each -> each.onTopicId(currentTopicId));
+    }
+
+    // ---- Responses ----
+
+    /// `fetched` stays valid while `lease` is held.
+    void onFetched(SourceFetch fetched, long sentMs, FetchBudget.Lease lease) {
+        backoff.reset();
+        status.onSourceEnd(fetched.highWatermark(), sentMs);
+        if (isUnchanged(fetched, sentMs)) return;
+        lease.retain();
+        tell(each -> {
+            long endOffset = Math.max(partition.view().log().endOffset(), fetched.fetchOffset());
+            MirrorStep step = each.onFetched(fetched);
+            status.onCopied(partition.view().log().endOffset() - endOffset);
+            lease.release();
+            return step;
+        });
+    }
+
+    /// Whether the mirror was told recently that it has everything. Thousands of idle partitions then cost little.
+    private boolean isUnchanged(SourceFetch fetched, long nowMs) {
+        SourceFetch before = lastIdle;
+        boolean idle = fetched.records().sizeInBytes() == 0 && fetched.fetchOffset() == fetched.highWatermark();
+        if (idle
+                && before != null
+                && before.fetchOffset() == fetched.fetchOffset()
+                && before.logStartOffset() == fetched.logStartOffset()
+                && nowMs - lastIdleMs < IDLE_DELIVERY_MS) return true;
+        lastIdle = idle ? fetched : null;
+        lastIdleMs = nowMs;
+        return false;
+    }
+
+    void onOutOfRange() {
+        lastIdle = null;
+        tell(PartitionMirror::onOutOfRange);
+    }
+
+    void onOffsets(long logStartOffset, long highWatermark, long sentMs) {
+        status.onSourceEnd(highWatermark, sentMs);
+        tell(each -> each.onOffsets(logStartOffset, highWatermark));
+    }
+
+    /// The result of a lookup that the mirror did not ask for. While it runs, only a fetch shows that all is well.
+    void onProbed(OffsetLookups.Result end) {
+        if (!end.isFound()) status.onProblem(end.problem());
+        else if (isRunning()) status.onProbedEnd(end.offset(), end.sentMs());
+        else status.onSourceEnd(end.offset(), end.sentMs());
+    }
+
+    /// A request has failed.
+    void retry(String cause) {
+        status.onProblem(cause);
+        later(backoff.nextDelayMs(), PartitionMirror::onInterrupted);
+    }
+
+    // ---- Steps ----
+
+    private void cancel() {
+        ticket++;
+        fetchOffset = -1;
+    }
+
+    private void later(long delayMs, Function<PartitionMirror, MirrorStep> event) {
+        cancel();
+        lastIdle = null;
+        long mine = ticket;
+        readyAtMs = FetcherEvents.nowMs() + delayMs;
+        events.after(delayMs, () -> {
+            if (holds(mine)) tell(event);
+        });
+    }
+
+    private void tell(Function<PartitionMirror, MirrorStep> event) {
+        cancel();
+        long mine = ticket;
+        PartitionMirror current = mirror;
+        partition.lane().execute(() -> {
+            MirrorStep step = event.apply(current);
+            events.execute(() -> {
+                if (holds(mine)) onStep(step);
+            });
+        });
+    }
+
+    private void onStep(MirrorStep step) {
+        status.onWaiting(step instanceof MirrorStep.Wait);
+        switch (step) {
+            case MirrorStep.Fetch(long offset) -> fetchOffset = offset;
+            case MirrorStep.ListOffsets() -> {
+                // Without a leader, the step is repeated when there is one.
+                if (leader != null) listener.onNeedsOffsets(this, leader);
+            }
+            case MirrorStep.Wait(long delayMs) -> later(delayMs, PartitionMirror::next);
+            case MirrorStep.Ended() -> later(ENDED_RETRY_MS, PartitionMirror::onInterrupted);
+            case MirrorStep.Stopped(MirrorFailure failure) -> {
+                failed = true;
+                status.onFailed(failure.message());
+                listener.onFailed(this, failure);
+            }
+        }
+    }
+}
