@@ -18,6 +18,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-replication</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -249,7 +249,7 @@ final class Leading implements ReplicaRole {
     private void onProgress() {
         replica.commit(progress.highWatermark());
         allAcks.completeUpTo(replica.highWatermark());
-        mirror.followSourceStart();
+        mirror.onCommitted();
         replica.notifyListeners();
     }
 

@@ -72,25 +72,31 @@ final class MirrorLeading {
 
     void onSourceStart(long startOffset) {
         sourceStartOffset = Math.max(sourceStartOffset, startOffset);
-        if (followSourceStart()) replica.notifyListeners(); // Followers wait for the new log start offset.
+        followSourceStart();
     }
 
-    /// Adopts the source's log start offset once that is committed here. Returns whether the start has moved.
-    boolean followSourceStart() {
-        if (sourceStartOffset <= replica.log.view().startOffset() || sourceStartOffset > replica.highWatermark()) {
-            return false;
-        }
+    /// The high watermark has advanced. Moving the start waits for the disk, so it is an event of its own.
+    void onCommitted() {
+        if (canFollowSourceStart()) replica.lane.execute(this::followSourceStart);
+    }
+
+    /// The start must stay below the high watermark, because what is above can still be truncated.
+    private boolean canFollowSourceStart() {
+        return sourceStartOffset > replica.log.view().startOffset() && sourceStartOffset <= replica.highWatermark();
+    }
+
+    private void followSourceStart() {
+        if (replica.role() != leading || !canFollowSourceStart()) return;
         try {
             replica.log.advanceStartOffset(sourceStartOffset);
             replica.publish();
-            return true;
+            replica.notifyListeners(); // Followers wait for the new log start offset.
         } catch (LogFailure failure) {
             LOG.atWarn()
                     .addKeyValue("partition", replica.id)
                     .setCause(failure)
                     .log("a mirror could not advance its log start offset; retrying after the next fetch");
             sourceStartOffset = 0;
-            return false;
         }
     }
 
