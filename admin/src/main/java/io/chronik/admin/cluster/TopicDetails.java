@@ -1,10 +1,12 @@
 package io.chronik.admin.cluster;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.admin.link.MirrorOf;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -19,7 +21,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /// One topic, with its settings and partitions.
-public record TopicDetails(Summary summary, List<Setting> configs, List<Partition> partitions) {
+public record TopicDetails(
+        Summary summary, List<Setting> configs, List<Partition> partitions, Optional<MirrorOf> mirror) {
     /// `replicas` is the replication factor of partition 0.
     public record Summary(String name, String id, boolean internal, int partitions, int replicas) {}
 
@@ -36,8 +39,12 @@ public record TopicDetails(Summary summary, List<Setting> configs, List<Partitio
             @Nullable Long logStartOffset,
             @Nullable Long highWatermark) {}
 
-    public static TopicDetails of(Admin admin, TopicDescription topic) {
-        return new TopicDetails(summary(topic), settings(admin, topic.name()), partitions(admin, topic));
+    public static TopicDetails of(Admin admin, TopicDescription topic, Map<String, MirrorOf> mirrors) {
+        return new TopicDetails(
+                summary(topic),
+                settings(admin, topic.name()),
+                partitions(admin, topic),
+                Optional.ofNullable(mirrors.get(topic.name())));
     }
 
     public static Summary summary(TopicDescription topic) {

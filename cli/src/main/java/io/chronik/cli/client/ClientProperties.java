@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.config.ConfigException;
 
 /// The Kafka client properties that the user supplied, each with the place where it was set. Kafka clients ignore
 /// unknown names and might then connect to the wrong cluster, so a misspelled name is an error here.
-final class ClientProperties {
+public final class ClientProperties {
     private record Property(String value, String place) {}
 
     /// librdkafka's property names, and their equivalents in the Java client.
@@ -39,7 +40,19 @@ final class ClientProperties {
 
     private final Map<String, Property> properties = new LinkedHashMap<>();
 
+    /// The properties of a file, with its placeholders resolved. The caller validates those that `isExempt` accepts.
+    public static Map<String, String> read(Path file, Predicate<String> isExempt) {
+        ClientProperties read = new ClientProperties();
+        read.readFile(file, isExempt);
+        read.resolvePlaceholders(System.getenv());
+        return read.values();
+    }
+
     void readFile(Path file) {
+        readFile(file, _ -> false);
+    }
+
+    private void readFile(Path file, Predicate<String> isExempt) {
         PropertiesFile read;
         try {
             read = PropertiesFile.read(file);
@@ -49,6 +62,7 @@ final class ClientProperties {
         List<String> problems = new ArrayList<>(read.problems());
         for (PropertiesFile.Entry entry : read.entries()) {
             problem(entry.name(), entry.value())
+                    .filter(_ -> !isExempt.test(entry.name()))
                     .ifPresentOrElse(
                             problem -> problems.add(entry.place() + ": " + problem),
                             () -> properties.put(entry.name(), new Property(entry.value(), entry.place())));
@@ -79,7 +93,8 @@ final class ClientProperties {
             switch (providers.resolve(name, written.value())) {
                 case Resolution.Failed(String problem) -> problems.add(written.place() + ": " + problem);
                 case Resolution.Value(String text) -> {
-                    if (problem(name, text).isPresent())
+                    if (!LIBRDKAFKA_NAMES.containsKey(name)
+                            && problem(name, text).isPresent())
                         problems.add(written.place() + ": " + name + ": the value from the config provider is not"
                                 + " valid for this property; correct it there");
                     entry.setValue(new Property(text, written.place()));

@@ -4,6 +4,7 @@ import io.chronik.admin.DurationText;
 import io.chronik.admin.StartPoint;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
+import io.chronik.admin.link.ThrottleText;
 import io.chronik.admin.transaction.TransactionStart;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +38,12 @@ public final class Converters {
             super(text -> DurationText.parse(text)
                     .orElseThrow(() ->
                             new IllegalArgumentException("'" + text + "' is not a duration; use 90s, 5m, 1h or 7d")));
+        }
+    }
+
+    public static final class ToThrottle extends Parsing<Long> {
+        public ToThrottle() {
+            super(ThrottleText::parse);
         }
     }
 

@@ -2,6 +2,8 @@ package io.chronik.cli.completion;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.link.LinkClient;
+import io.chronik.admin.link.LinkSummary;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.output.HelpOption;
@@ -42,7 +44,8 @@ final class NamesCommand implements Callable<Integer> {
         groups,
         nodes,
         transactions,
-        subjects
+        subjects,
+        links
     }
 
     @Spec
@@ -56,7 +59,9 @@ final class NamesCommand implements Callable<Integer> {
     @SuppressWarnings("unused") // read by picocli
     private final HelpOption help = new HelpOption();
 
-    @Parameters(paramLabel = "topics|groups|nodes|transactions|subjects", description = "The kind of names to print.")
+    @Parameters(
+            paramLabel = "topics|groups|nodes|transactions|subjects|links",
+            description = "The kind of names to print.")
     private Kind kind = Kind.topics;
 
     @Override
@@ -98,12 +103,19 @@ final class NamesCommand implements Callable<Integer> {
                         .map(TransactionListing::transactionalId)
                         .toList();
             case subjects -> subjects();
+            case links -> links();
         };
     }
 
     private <T> T ask(Function<Admin, KafkaFuture<T>> request) {
         try (Admin admin = connection.admin()) {
             return AdminResults.await(request.apply(admin));
+        }
+    }
+
+    private List<String> links() {
+        try (LinkClient links = new LinkClient(connection.clientProperties())) {
+            return links.list().stream().map(LinkSummary::name).toList();
         }
     }
 

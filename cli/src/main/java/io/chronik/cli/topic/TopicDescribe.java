@@ -5,9 +5,11 @@ import io.chronik.admin.Failure;
 import io.chronik.admin.Json;
 import io.chronik.admin.NotFound;
 import io.chronik.admin.cluster.TopicDetails;
+import io.chronik.admin.link.MirrorOf;
 import io.chronik.cli.client.ClientCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import picocli.CommandLine.Command;
@@ -61,11 +63,12 @@ final class TopicDescribe extends ClientCommand {
         List<String> topics = TopicSelection.names(admin, names, regex, false);
         var responses = admin.describeTopics(topics).topicNameValues();
         List<TopicDetails> found = new ArrayList<>();
+        Map<String, MirrorOf> mirrors = TopicSelection.mirrors(connection);
         boolean failed = false;
         for (String topic : topics) {
             try {
                 TopicDescription description = AdminResults.await(AdminResults.resultFor(topic, responses));
-                found.add(TopicDetails.of(admin, description));
+                found.add(TopicDetails.of(admin, description, mirrors));
             } catch (Failure e) {
                 if (e.getCause() == null || !NotFound.isErrorResponse(e.getCause())) {
                     throw e;

@@ -1,10 +1,13 @@
 package io.chronik.cli.topic;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.admin.link.MirrorOf;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.output.Table;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -26,13 +29,19 @@ import picocli.CommandLine.Parameters;
         })
 final class TopicList extends ClientCommand {
     /// One line of the list. `replicas` is the replication factor of partition 0.
-    private record Row(String name, String id, int partitions, int replicas, boolean internal) {
-        static Row of(TopicDescription topic) {
+    private record Row(
+            String name, String id, int partitions, int replicas, boolean internal, Optional<MirrorOf> mirror) {
+        static Row of(TopicDescription topic, Map<String, MirrorOf> mirrors) {
             int replicas = topic.partitions().isEmpty()
                     ? 0
                     : topic.partitions().getFirst().replicas().size();
             return new Row(
-                    topic.name(), topic.topicId().toString(), topic.partitions().size(), replicas, topic.isInternal());
+                    topic.name(),
+                    topic.topicId().toString(),
+                    topic.partitions().size(),
+                    replicas,
+                    topic.isInternal(),
+                    Optional.ofNullable(mirrors.get(topic.name())));
         }
     }
 
@@ -54,13 +63,21 @@ final class TopicList extends ClientCommand {
                 .map(TopicListing::name)
                 .filter(name -> TopicSelection.matches(patterns, name))
                 .toList();
+        Map<String, MirrorOf> mirrors = TopicSelection.mirrors(connection);
         List<Row> rows = AdminResults.await(admin.describeTopics(names).allTopicNames()).values().stream()
-                .map(Row::of)
+                .map(topic -> Row.of(topic, mirrors))
                 .sorted(Comparator.comparing(Row::name))
                 .toList();
-        Table table = new Table("NAME", "PARTITIONS", "REPLICAS");
-        rows.forEach(row -> table.row(row.name, row.partitions, row.replicas));
-        output.show(rows, table::print);
+        output.show(rows, table(rows)::print);
         return 0;
+    }
+
+    private static Table table(List<Row> rows) {
+        Table table = new Table("NAME", "PARTITIONS", "REPLICAS", "MIRROR-OF").hideIfEmpty("MIRROR-OF");
+        for (Row row : rows) {
+            String link = row.mirror.map(MirrorOf::text).orElse("");
+            table.row(row.name, row.partitions, row.replicas, link);
+        }
+        return table;
     }
 }

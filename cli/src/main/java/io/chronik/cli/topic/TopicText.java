@@ -15,6 +15,9 @@ final class TopicText {
             new Table("NAME", "ID", "INTERNAL", "PARTITIONS", "REPLICAS")
                     .row(summary.name(), summary.id(), summary.internal(), summary.partitions(), summary.replicas())
                     .print(out);
+            topic.mirror()
+                    .ifPresent(
+                            mirror -> out.println("This topic is a read-only mirror of link " + mirror.text() + "."));
             out.println();
         }
         if (sections.configs()) {

@@ -1,0 +1,190 @@
+package io.chronik.admin.link.verify;
+
+import static java.util.Objects.requireNonNullElse;
+import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
+import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.admin.NodeClient;
+import io.chronik.admin.Offsets;
+import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.record.PartitionSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.LeaderNotAvailableException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
+
+/// Reads any Kafka-compatible cluster with Kafka's protocol. Not thread-safe.
+public final class DirectReader implements ClusterReader {
+    private static final int FETCH_BYTES = 4 << 20;
+    /// Long enough for Kafka to replace a leader that was killed.
+    private static final Duration RETRY_TIME = Duration.ofSeconds(15);
+
+    private static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
+    /// The protocol types of groups that commit offsets. A group that never had members has none.
+    private static final Set<String> CONSUMERS = Set.of("consumer", "streams", "");
+
+    /// The last Fetch version that identifies topics by name.
+    private static final short FETCH_VERSION = 12;
+
+    /// Sends a request to one broker. A `Failure` with a retriable cause is retried.
+    public interface Fetcher {
+        FetchResponse send(Node broker, FetchRequest.Builder request);
+    }
+
+    private final Admin admin;
+    private final Fetcher fetcher;
+    private final Map<TopicPartition, Node> leaders = new HashMap<>();
+
+    public DirectReader(Admin admin, Fetcher fetcher) {
+        this.admin = admin;
+        this.fetcher = fetcher;
+    }
+
+    @Override
+    public Map<String, Topic> topics(Collection<String> names) {
+        List<TopicDescription> found = Topics.existing(admin, names);
+        List<TopicPartition> all =
+                found.stream().flatMap(topic -> partitions(topic).stream()).toList();
+        Map<TopicPartition, Long> starts = new Offsets(admin, READ_UNCOMMITTED).starts(all);
+        Map<TopicPartition, Long> ends = new Offsets(admin, READ_UNCOMMITTED).ends(all);
+        // After the end offsets, so that it reflects every marker below them.
+        Map<TopicPartition, Long> stable = new Offsets(admin, READ_COMMITTED).ends(all);
+        Map<ConfigResource, Config> configs = AdminResults.await(
+                admin.describeConfigs(found.stream().map(DirectReader::resource).toList())
+                        .all());
+        Map<String, Topic> topics = new TreeMap<>();
+        for (TopicDescription topic : found) {
+            List<LogOffsets> offsets = partitions(topic).stream()
+                    .map(id -> new LogOffsets(
+                            AdminResults.resultFor(id, starts),
+                            AdminResults.resultFor(id, stable),
+                            AdminResults.resultFor(id, ends)))
+                    .toList();
+            topics.put(topic.name(), new Topic(values(AdminResults.resultFor(resource(topic), configs)), offsets));
+        }
+        return topics;
+    }
+
+    private static List<TopicPartition> partitions(TopicDescription topic) {
+        return topic.partitions().stream()
+                .map(partition -> new TopicPartition(topic.name(), partition.partition()))
+                .toList();
+    }
+
+    private static ConfigResource resource(TopicDescription topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+    }
+
+    private static Map<String, String> values(Config config) {
+        Map<String, String> values = new TreeMap<>();
+        config.entries().stream()
+                .filter(entry -> entry.value() != null)
+                .forEach(entry -> values.put(entry.name(), entry.value()));
+        return values;
+    }
+
+    @Override
+    public Map<String, Group> groups(Collection<String> topics) {
+        Set<String> wanted = Set.copyOf(topics);
+        List<GroupListing> listed = AdminResults.await(admin.listGroups().all()).stream()
+                .filter(group -> CONSUMERS.contains(group.protocol()))
+                .toList();
+        Map<String, Group> groups = new TreeMap<>();
+        if (listed.isEmpty()) return groups;
+        Map<String, ListConsumerGroupOffsetsSpec> request = new HashMap<>();
+        listed.forEach(group -> request.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
+        var response = admin.listConsumerGroupOffsets(request);
+        for (GroupListing group : listed) {
+            List<Committed> offsets = new ArrayList<>();
+            AdminResults.await(response.partitionsToOffsetAndMetadata(group.groupId()))
+                    .forEach((partition, committed) -> {
+                        if (committed != null && wanted.contains(partition.topic()))
+                            offsets.add(new Committed(partition.topic(), partition.partition(), committed.offset()));
+                    });
+            GroupState state = group.groupState().orElse(GroupState.EMPTY);
+            groups.put(group.groupId(), new Group(state != GroupState.EMPTY && state != GroupState.DEAD, offsets));
+        }
+        return groups;
+    }
+
+    @Override
+    public Chunk read(TopicPartition partition, long from, long end) {
+        long deadlineNs = System.nanoTime() + RETRY_TIME.toNanos();
+        while (true) {
+            try {
+                return readOnce(partition, from, end);
+            } catch (Failure e) {
+                if (!(e.getCause() instanceof RetriableException) || System.nanoTime() - deadlineNs > 0) throw e;
+                leaders.clear();
+                LockSupport.parkNanos(RETRY_BACKOFF.toNanos());
+            }
+        }
+    }
+
+    /// Both isolation levels return the same batches. Only `read_committed` says which of them are aborted, and only
+    /// `read_uncommitted` returns those above the last stable offset.
+    private Chunk readOnce(TopicPartition partition, long from, long end) {
+        PartitionData fetched = fetch(partition, from, READ_COMMITTED);
+        boolean isStable = from < fetched.lastStableOffset() && FetchResponse.recordsSize(fetched) > 0;
+        if (!isStable) fetched = fetch(partition, from, READ_UNCOMMITTED);
+        if (fetched.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {
+            long start =
+                    AdminResults.resultFor(partition, new Offsets(admin, READ_UNCOMMITTED).starts(List.of(partition)));
+            return new Chunk(start, from < start ? Math.min(start, end) : end, List.of());
+        }
+        NodeClient.check(fetched.errorCode(), null, partition);
+        // A new leader's high watermark may be behind that of the previous one for a moment.
+        if (from >= fetched.highWatermark()) NodeClient.check(Errors.OFFSET_NOT_AVAILABLE.code(), null, partition);
+        var batches = new PartitionSource.Chunk(
+                (MemoryRecords) FetchResponse.recordsOrFail(fetched),
+                requireNonNullElse(fetched.abortedTransactions(), List.of()),
+                fetched.logStartOffset());
+        return BatchDigester.digest(batches, isStable, from, end);
+    }
+
+    private PartitionData fetch(TopicPartition partition, long from, IsolationLevel isolation) {
+        var wanted = new FetchRequest.PartitionData(Uuid.ZERO_UUID, from, -1, FETCH_BYTES, Optional.empty());
+        var request = FetchRequest.Builder.forConsumer(FETCH_VERSION, 0, 0, Map.of(partition, wanted))
+                .isolationLevel(isolation)
+                .setMaxBytes(FETCH_BYTES);
+        FetchResponseData response = fetcher.send(leader(partition), request).data();
+        NodeClient.check(response.errorCode(), null, partition);
+        if (response.responses().isEmpty()) NodeClient.check(Errors.THROTTLING_QUOTA_EXCEEDED.code(), null, partition);
+        return response.responses().getFirst().partitions().getFirst();
+    }
+
+    private Node leader(TopicPartition partition) {
+        if (!leaders.containsKey(partition))
+            leaders.putAll(Topics.leaders(Topics.existing(admin, List.of(partition.topic()))));
+        Node leader = leaders.get(partition);
+        if (leader != null) return leader;
+        throw new Failure(partition + " has no leader", new LeaderNotAvailableException(partition.toString()));
+    }
+}

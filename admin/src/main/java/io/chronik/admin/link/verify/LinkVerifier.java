@@ -1,0 +1,165 @@
+package io.chronik.admin.link.verify;
+
+import io.chronik.admin.link.LinkState;
+import io.chronik.admin.link.LinkStatus;
+import io.chronik.admin.link.Synced;
+import io.chronik.admin.link.verify.ClusterReader.LogOffsets;
+import io.chronik.admin.link.verify.ClusterReader.Topic;
+import io.chronik.admin.link.verify.Verification.Difference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/// Compares the topics of a link with their source while both keep running. One instance runs once.
+public final class LinkVerifier {
+    private final ClusterReader source;
+    private final ClusterReader mirror;
+    private final Predicate<String> isCopiedSetting;
+    private final BooleanSupplier awaitSync;
+    private final List<Difference> differences = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /// @param awaitSync gives the link time to copy settings and group offsets; returns false once it has had enough
+    public LinkVerifier(
+            ClusterReader source, ClusterReader mirror, Predicate<String> isCopiedSetting, BooleanSupplier awaitSync) {
+        this.source = source;
+        this.mirror = mirror;
+        this.isCopiedSetting = isCopiedSetting;
+        this.awaitSync = awaitSync;
+    }
+
+    public Verification verify(LinkStatus status, Predicate<String> isSelected) {
+        List<LinkStatus.Topic> topics = status.topics().stream()
+                .filter(topic -> isSelected.test(topic.topic()))
+                .toList();
+        List<String> following = namesOf(topics, topic -> topic.state() == LinkState.MIRRORING);
+        if (following.size() < topics.size())
+            notes.add("Settings and group offsets are compared only for topics that are mirroring.");
+        int groups =
+                following.isEmpty() ? 0 : compareSynced(following, status.link().synced());
+        List<Difference> ofSync = List.copyOf(differences);
+        Set<String> outOfSync = ofSync.stream().map(Difference::topic).collect(Collectors.toSet());
+        differences.clear();
+        // The mirror first, so that the source's offsets are at least as new.
+        Map<String, Topic> copies = mirror.topics(namesOf(topics, _ -> true));
+        Map<String, Topic> originals = source.topics(namesOf(topics, _ -> true));
+        List<Verification.Topic> results = new ArrayList<>();
+        for (LinkStatus.Topic topic : topics)
+            results.add(compareTopic(topic, originals, copies, !outOfSync.contains(topic.topic())));
+        differences.addAll(ofSync);
+        return new Verification(status.link().name(), differences.isEmpty(), results, groups, differences, notes);
+    }
+
+    private static List<String> namesOf(List<LinkStatus.Topic> topics, Predicate<LinkStatus.Topic> condition) {
+        return topics.stream().filter(condition).map(LinkStatus.Topic::topic).toList();
+    }
+
+    /// Returns the number of groups.
+    private int compareSynced(List<String> topics, List<Synced> synced) {
+        boolean hasGroups = synced.contains(Synced.GROUPS);
+        boolean hasSettings = synced.contains(Synced.CONFIGS);
+        if (!hasGroups) notes.add("Group offsets are not compared, because the link does not copy them.");
+        if (!hasSettings) notes.add("Settings are not compared, because the link does not follow them.");
+        SyncComparison comparison = new SyncComparison(isCopiedSetting.and(_ -> hasSettings));
+        SyncComparison.Result result;
+        do {
+            SyncComparison.Side here = sideOf(mirror, topics, hasGroups);
+            result = comparison.compare(sideOf(source, topics, hasGroups), here);
+        } while (!result.differences().isEmpty() && awaitSync.getAsBoolean());
+        differences.addAll(result.differences());
+        if (!result.movedGroups().isEmpty())
+            notes.add("These groups are active or further ahead in this cluster, so their offsets are not compared: "
+                    + String.join(", ", result.movedGroups()) + ".");
+        return result.groups() - result.movedGroups().size();
+    }
+
+    private static SyncComparison.Side sideOf(ClusterReader side, List<String> topics, boolean hasGroups) {
+        return new SyncComparison.Side(side.topics(topics), hasGroups ? side.groups(topics) : Map.of());
+    }
+
+    private Verification.Topic compareTopic(
+            LinkStatus.Topic status, Map<String, Topic> originals, Map<String, Topic> copies, boolean isInSync) {
+        String name = status.topic();
+        Topic original = originals.get(name);
+        Topic copy = copies.get(name);
+        int known = differences.size();
+        if (original == null || copy == null) {
+            String side = original == null ? "at the source, or the link" : "here, or you";
+            differences.add(Difference.ofTopic(name, "it does not exist " + side + " may not describe it"));
+            return new Verification.Topic(name, false, 0, 0, 0, 0, 0);
+        }
+        int count = Math.min(original.partitions().size(), copy.partitions().size());
+        long lag = 0;
+        List<LogComparison.Result> logs = new ArrayList<>();
+        for (int index = 0; index < count; index++) {
+            long end = mirroredEnd(status, index, copy);
+            lag += Math.max(0, original.partitions().get(index).end() - end);
+            logs.add(comparePartition(status, index, original, copy));
+        }
+        if (status.state() == LinkState.FAILED)
+            differences.add(Difference.ofTopic(
+                    name, "mirroring has stopped: " + status.cause().orElse("")));
+        return new Verification.Topic(
+                name,
+                isInSync && differences.size() == known,
+                count,
+                logs.stream().mapToLong(LogComparison.Result::equal).sum(),
+                lag,
+                logs.stream().mapToLong(LogComparison.Result::deleted).sum(),
+                logs.stream().mapToLong(LogComparison.Result::compacted).sum());
+    }
+
+    /// Where the source's records end in the mirror. After a promotion, local producers write beyond that.
+    private static long mirroredEnd(LinkStatus.Topic status, int index, Topic copy) {
+        return status.promotion().stream()
+                .flatMap(promotion -> promotion.partitions().stream())
+                .filter(partition -> partition.partition() == index)
+                .map(partition -> partition.endOffset())
+                .findFirst()
+                .orElse(copy.partitions().get(index).end());
+    }
+
+    private LogComparison.Result comparePartition(LinkStatus.Topic status, int index, Topic original, Topic copy) {
+        String topic = status.topic();
+        LogOffsets there = original.partitions().get(index);
+        LogOffsets here = copy.partitions().get(index);
+        long end = mirroredEnd(status, index, copy);
+        var removals = new LogComparison.Removals(compacts(original) || compacts(copy), isPromoted(status));
+        LogComparison.Result result = new LogComparison(source, mirror, new TopicPartition(topic, index), removals)
+                .compare(there.start(), Math.min(end, there.end()));
+        result.mismatch()
+                .or(() -> endMismatch(status, end, there, here))
+                .ifPresent(first -> differences.add(Difference.at(topic, index, first.offset(), first.reason())));
+        return result;
+    }
+
+    private static Optional<LogComparison.Mismatch> endMismatch(
+            LinkStatus.Topic status, long end, LogOffsets there, LogOffsets here) {
+        if (end > there.end()) return mismatch(there.end(), "the source ends here, but the mirror goes on to " + end);
+        if (isPromoted(status) && end < there.end())
+            return mismatch(end, "the source has " + (there.end() - end) + " more offsets than were promoted");
+        if (!isPromoted(status) && end == there.end() && here.stable() != there.stable())
+            return mismatch(
+                    Math.min(here.stable(), there.stable()),
+                    "the last stable offset is " + there.stable() + " at the source and " + here.stable() + " here");
+        return Optional.empty();
+    }
+
+    private static Optional<LogComparison.Mismatch> mismatch(long offset, String reason) {
+        return Optional.of(new LogComparison.Mismatch(offset, reason));
+    }
+
+    private static boolean isPromoted(LinkStatus.Topic status) {
+        return status.state() == LinkState.PROMOTED;
+    }
+
+    private static boolean compacts(Topic topic) {
+        return topic.settings().getOrDefault("cleanup.policy", "").contains("compact");
+    }
+}

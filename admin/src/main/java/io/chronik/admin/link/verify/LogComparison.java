@@ -1,0 +1,148 @@
+package io.chronik.admin.link.verify;
+
+import io.chronik.admin.link.verify.RecordDigest.Visibility;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+
+/// Compares the records of one partition, offset by offset, up to the first difference.
+///
+/// Each side deletes and compacts on its own schedule, so a record may be on one side only. That is accepted if
+/// retention explains it, or if compaction does: the record is aborted, is a tombstone, or has a successor with the
+/// same key.
+final class LogComparison {
+    /// Bounds the memory. Further records that compaction may have removed are accepted without a successor.
+    private static final int MAX_UNEXPLAINED = 500_000;
+    /// How often the search for successors follows a growing log.
+    private static final int SEARCH_ROUNDS = 3;
+
+    /// `equal` records are on both sides. The `deleted` and `compacted` ones are on one side only.
+    record Result(long equal, long deleted, long compacted, Optional<Mismatch> mismatch) {}
+
+    /// How records may vanish. A mirror applies retention only after its promotion; until then it follows the
+    /// source's log start offset.
+    record Removals(boolean compacts, boolean deletesHere) {}
+
+    record Mismatch(long offset, String reason) {}
+
+    private record Unexplained(long offset, boolean isAtSource) {}
+
+    private final ClusterReader source;
+    private final ClusterReader mirror;
+    private final TopicPartition partition;
+    private final Removals removals;
+    /// By key, the newest one-sided record for which no successor has been seen.
+    private final Map<Long, Unexplained> unexplained = new HashMap<>();
+
+    private long equal;
+    private long deleted;
+    private long compacted;
+    private long sourceStart;
+
+    LogComparison(ClusterReader source, ClusterReader mirror, TopicPartition partition, Removals removals) {
+        this.source = source;
+        this.mirror = mirror;
+        this.partition = partition;
+        this.removals = removals;
+    }
+
+    Result compare(long from, long end) {
+        Optional<Mismatch> mismatch = firstMismatch(from, end).or(() -> withoutSuccessor(end));
+        return new Result(equal, deleted, compacted, mismatch);
+    }
+
+    private Optional<Mismatch> firstMismatch(long from, long end) {
+        LogCursor there = new LogCursor(source, partition, from, end);
+        LogCursor here = new LogCursor(mirror, partition, from, end);
+        while (true) {
+            RecordDigest original = there.peek();
+            RecordDigest copy = here.peek();
+            Optional<Mismatch> mismatch;
+            if (original != null && copy != null && original.offset() == copy.offset()) {
+                mismatch = onBothSides(original, copy);
+                there.advance();
+                here.advance();
+            } else if (original != null && (copy == null || original.offset() < copy.offset())) {
+                mismatch = original.offset() < here.startOffset() ? deletedHere(original) : oneSided(original, true);
+                there.advance();
+            } else if (copy != null) {
+                mismatch = copy.offset() < there.startOffset() ? deletedAtSource() : oneSided(copy, false);
+                here.advance();
+            } else {
+                return Optional.empty();
+            }
+            if (mismatch.isPresent()) return mismatch;
+        }
+    }
+
+    private Optional<Mismatch> onBothSides(RecordDigest original, RecordDigest copy) {
+        Optional<Mismatch> mismatch = original.differenceFrom(copy).map(how -> new Mismatch(copy.offset(), how));
+        if (mismatch.isEmpty()) equal++;
+        explainPredecessor(original);
+        return mismatch;
+    }
+
+    private Optional<Mismatch> deletedAtSource() {
+        deleted++;
+        return Optional.empty();
+    }
+
+    private Optional<Mismatch> deletedHere(RecordDigest original) {
+        long offset = original.offset();
+        if (!removals.deletesHere() && offset >= sourceStart) {
+            // The mirror may have followed a deletion that came after this record was read.
+            sourceStart = source.read(partition, offset, offset + 1).startOffset();
+            if (offset >= sourceStart)
+                return Optional.of(new Mismatch(offset, "the record has been deleted here, but not at the source"));
+        }
+        deleted++;
+        return Optional.empty();
+    }
+
+    private Optional<Mismatch> oneSided(RecordDigest record, boolean isAtSource) {
+        if (!removals.compacts()) return Optional.of(missing(new Unexplained(record.offset(), isAtSource), ""));
+        compacted++;
+        explainPredecessor(record);
+        boolean needsSuccessor =
+                record.visibility() == Visibility.VISIBLE && !record.isTombstone() && record.key() != RecordDigest.NULL;
+        if (needsSuccessor && unexplained.size() < MAX_UNEXPLAINED)
+            unexplained.put(record.key(), new Unexplained(record.offset(), isAtSource));
+        return Optional.empty();
+    }
+
+    private void explainPredecessor(RecordDigest record) {
+        if (!unexplained.isEmpty() && record.visibility() != Visibility.ABORTED) unexplained.remove(record.key());
+    }
+
+    /// A successor may lie beyond the compared range, on either side.
+    private Optional<Mismatch> withoutSuccessor(long end) {
+        for (ClusterReader side : List.of(source, mirror)) {
+            long from = end;
+            for (int round = 0; round < SEARCH_ROUNDS && !unexplained.isEmpty(); round++) from = search(side, from);
+        }
+        return unexplained.values().stream()
+                .min(Comparator.comparingLong(Unexplained::offset))
+                .map(record -> missing(record, ", and no later record has its key"));
+    }
+
+    /// Reads to the current end of the log, and returns that.
+    private long search(ClusterReader side, long from) {
+        ClusterReader.Topic topic = side.topics(List.of(partition.topic())).get(partition.topic());
+        if (topic == null) return from;
+        long end = topic.partitions().get(partition.partition()).end();
+        LogCursor later = new LogCursor(side, partition, from, end);
+        for (RecordDigest next = later.peek(); next != null && !unexplained.isEmpty(); next = later.peek()) {
+            explainPredecessor(next);
+            later.advance();
+        }
+        return Math.max(from, end);
+    }
+
+    private static Mismatch missing(Unexplained record, String more) {
+        String where = record.isAtSource() ? "the source has a record that is missing here" : "the record is only here";
+        return new Mismatch(record.offset(), where + more);
+    }
+}

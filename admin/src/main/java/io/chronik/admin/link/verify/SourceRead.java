@@ -1,0 +1,33 @@
+package io.chronik.admin.link.verify;
+
+import io.chronik.admin.extension.Extension;
+import java.util.List;
+import java.util.Map;
+
+/// A request to a node to read the source of a link. There is one for each method of [ClusterReader].
+public sealed interface SourceRead {
+    int TAG = 30_062;
+
+    static Extension<SourceRead, Result> extension() {
+        return new Extension<>(TAG, "cluster links", SourceRead.class, Result.class);
+    }
+
+    String link();
+
+    record ReadTopics(String link, List<String> topics) implements SourceRead {}
+
+    /// The offsets in all topics of the link.
+    record ReadGroups(String link) implements SourceRead {}
+
+    record ReadRecords(String link, String topic, int partition, long from, long end) implements SourceRead {}
+
+    sealed interface Result {}
+
+    record TopicsResult(Map<String, ClusterReader.Topic> topics) implements Result {}
+
+    record GroupsResult(Map<String, ClusterReader.Group> groups) implements Result {}
+
+    /// `digests` are packed by [RecordDigest#pack].
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record RecordsResult(long startOffset, long nextOffset, byte[] digests) implements Result {}
+}

@@ -1,0 +1,125 @@
+package io.chronik.cli.link;
+
+import io.chronik.admin.Failure;
+import io.chronik.admin.NodeClient;
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.link.LinkClient;
+import io.chronik.admin.link.LinkStatus;
+import io.chronik.admin.link.TopicPatterns;
+import io.chronik.admin.link.verify.ClusterReader;
+import io.chronik.admin.link.verify.DirectReader;
+import io.chronik.admin.link.verify.LinkVerifier;
+import io.chronik.admin.link.verify.RelayedReader;
+import io.chronik.admin.link.verify.SourceRead;
+import io.chronik.admin.link.verify.Verification;
+import io.chronik.cli.client.Converters;
+import io.chronik.cli.output.Table;
+import io.chronik.metadata.link.MirrorRules;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.requests.FetchResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `chronik link verify`.
+@Command(
+        name = "verify",
+        description = {
+            "Compare the mirrors with their source.",
+            "Compares offsets, each record's key, value, headers and timestamp, which records are aborted, settings and"
+                    + " group offsets. It reads all records on both sides, the source through a node and without the"
+                    + " link's throttle. The exit code is 1 if there is a difference that lag, retention and"
+                    + " compaction do not explain."
+        },
+        footer = {"", "Examples:", "  chronik link verify old", "  chronik link verify old --topics orders -o json"})
+final class LinkVerify extends LinkClientCommand {
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+    private static final int MAX_PRINTED_DIFFERENCES = 20;
+
+    @Parameters(paramLabel = "LINK", description = "The link.")
+    private String name = "";
+
+    @Mixin
+    private final TopicsOption topics = new TopicsOption();
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            defaultValue = "20s",
+            converter = Converters.ToDuration.class,
+            description = "How long settings and group offsets may take to follow (default: ${DEFAULT-VALUE}).")
+    private Duration patience = Duration.ZERO;
+
+    @Override
+    int run(LinkClient links) {
+        TopicPatterns selected = new TopicPatterns(topics.patterns());
+        LinkStatus status = links.status(name);
+        if (status.topics().stream().noneMatch(topic -> selected.selects(topic.topic())))
+            throw new Failure("link " + name + " has no such topics to verify; see `chronik link status " + name + "`");
+        Verification result = verify(status, selected);
+        output.show(result, out -> print(result, out));
+        if (result.ok()) return 0;
+        output.warn("link " + name + " differs from its source, first in "
+                + result.differences().getFirst().text());
+        return 1;
+    }
+
+    private Verification verify(LinkStatus status, TopicPatterns selected) {
+        Map<String, Object> properties = connection.clientProperties();
+        try (Admin admin = Admin.create(properties);
+                NodeClient nodes = new NodeClient(properties);
+                ExtensionClient relay = new ExtensionClient(properties)) {
+            ClusterReader mirror =
+                    new DirectReader(admin, (node, fetch) -> nodes.send(node, fetch, FetchResponse.class));
+            ClusterReader source = new RelayedReader(name, read -> relay.send(SourceRead.extension(), read));
+            long startNs = System.nanoTime();
+            return new LinkVerifier(source, mirror, MirrorRules::isFollowed, () -> awaitSync(startNs))
+                    .verify(status, selected::selects);
+        }
+    }
+
+    private boolean awaitSync(long startNs) {
+        if (Duration.ofNanos(System.nanoTime() - startNs).compareTo(patience) >= 0) return false;
+        LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        return true;
+    }
+
+    private static void print(Verification result, PrintWriter out) {
+        Table table = new Table("TOPIC", "RESULT", "EQUAL-RECORDS", "LAG", "DELETED", "COMPACTED");
+        for (Verification.Topic topic : result.topics()) {
+            table.row(
+                    topic.topic(),
+                    topic.ok() ? "ok" : "differs",
+                    topic.equalRecords(),
+                    topic.lagRecords(),
+                    topic.deletedRecords(),
+                    topic.compactedRecords());
+        }
+        table.print(out);
+        out.println();
+        printTolerated(result, out);
+        result.notes().forEach(note -> LinkText.line(out, note));
+        result.differences().stream()
+                .limit(MAX_PRINTED_DIFFERENCES)
+                .forEach(difference -> LinkText.line(out, "Difference in " + difference.text()));
+        int more = result.differences().size() - MAX_PRINTED_DIFFERENCES;
+        if (more > 0) out.println("... and " + more + " more; -o json lists them all.");
+        if (result.ok())
+            out.println("No differences in " + LinkText.count(result.topics().size(), "topic") + " and "
+                    + LinkText.count(result.groups(), "group") + ".");
+    }
+
+    private static void printTolerated(Verification result, PrintWriter out) {
+        if (result.topics().stream().anyMatch(topic -> topic.lagRecords() > 0))
+            out.println("LAG: offsets that have not been copied, and so were not compared.");
+        if (result.topics().stream().anyMatch(topic -> topic.deletedRecords() > 0))
+            out.println("DELETED: records that retention or DeleteRecords has removed from one side only.");
+        if (result.topics().stream().anyMatch(topic -> topic.compactedRecords() > 0))
+            out.println("COMPACTED: records that compaction has removed from one side only.");
+    }
+}

@@ -1,0 +1,61 @@
+package io.chronik.cli.link;
+
+import io.chronik.admin.link.Promotion;
+import io.chronik.cli.output.Table;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The text of a promotion: which topics accept producers now, and what was lost.
+final class PromotionText {
+    private PromotionText() {}
+
+    static void print(Promotion promotion, PrintWriter out) {
+        Table table = new Table("TOPIC", "STATUS", "DETAILS");
+        for (Promotion.Topic topic : promotion.promoted())
+            table.row(topic.topic(), "promoted", losses(topic).orElse("nothing was lost"));
+        promotion.notPromoted().forEach(topic -> table.row(topic.topic(), "not promoted", topic.cause()));
+        table.print(out);
+        if (promotion.promoted().stream().allMatch(topic -> losses(topic).isEmpty())) return;
+        out.println();
+        lossesByPartition(promotion).print(out);
+    }
+
+    /// Empty only if it is certain that nothing was lost.
+    static Optional<String> losses(Promotion.Topic topic) {
+        long lost = 0;
+        long aborted = 0;
+        int unknown = 0;
+        for (Promotion.Partition partition : topic.partitions()) {
+            lost += partition.lostRecords().or(partition::lastKnownLag).orElse(0L);
+            aborted += partition.abortedTransactions();
+            if (partition.lostRecords().isEmpty()) unknown++;
+        }
+        List<String> losses = new ArrayList<>();
+        if (lost > 0) losses.add("lost " + (unknown > 0 ? "at least " : "") + LinkText.count(lost, "record"));
+        if (aborted > 0) losses.add("aborted " + LinkText.count(aborted, "open transaction"));
+        if (unknown > 0)
+            losses.add("the source's end is unknown for " + LinkText.count(unknown, "partition")
+                    + ", so any later records there are lost");
+        return losses.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", losses));
+    }
+
+    private static Table lossesByPartition(Promotion promotion) {
+        Table table =
+                new Table("TOPIC", "PARTITION", "END-OFFSET", "SOURCE-END", "LOST-RECORDS", "ABORTED-TRANSACTIONS");
+        for (Promotion.Topic topic : promotion.promoted()) {
+            for (Promotion.Partition each : topic.partitions()) {
+                if (each.lostRecords().orElse(-1L) == 0 && each.abortedTransactions() == 0) continue;
+                String lost = each.lostRecords()
+                        .map(String::valueOf)
+                        .or(() -> each.lastKnownLag().map(lag -> ">=" + lag))
+                        .orElse("unknown");
+                String sourceEnd = LinkText.records(each.sourceEndOffset());
+                table.row(
+                        topic.topic(), each.partition(), each.endOffset(), sourceEnd, lost, each.abortedTransactions());
+            }
+        }
+        return table;
+    }
+}
