@@ -2,6 +2,7 @@ package io.chronik.console;
 
 import io.chronik.console.api.ClusterRoutes;
 import io.chronik.console.api.GroupRoutes;
+import io.chronik.console.api.LinkRoutes;
 import io.chronik.console.api.SecurityRoutes;
 import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.TopicRoutes;
@@ -42,6 +43,7 @@ final class ConsoleApi {
                         new SchemaUsageRoutes(clients).routes(),
                         new RegistryConfigRoutes(clients).routes(),
                         new TransactionRoutes(clients).routes(),
+                        new LinkRoutes(clients).routes(),
                         new SecurityRoutes(clients).routes())
                 .flatMap(List::stream)
                 .toList();

@@ -24,6 +24,7 @@ public final class ConsoleFeature implements Feature {
             "/v1/topics",
             "/v1/groups",
             "/v1/transactions",
+            "/v1/links",
             "/v1/security",
             "/v1/subjects",
             "/v1/schemas",

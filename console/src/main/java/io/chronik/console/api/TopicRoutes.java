@@ -11,6 +11,7 @@ import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.TopicDetails;
 import io.chronik.admin.cluster.TopicSize;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.link.MirrorOf;
 import io.chronik.console.client.ClientPool;
 import io.chronik.server.http.Call;
 import io.chronik.server.http.Parameter;
@@ -49,12 +50,16 @@ public record TopicRoutes(ClientPool clients) {
             int replicas,
             long records,
             int offline,
-            int underReplicated) {}
+            int underReplicated,
+            Optional<MirrorOf> mirror) {}
 
     private record TopicList(int total, List<TopicRow> topics) {}
 
     private record TopicView(
-            TopicDetails.Summary summary, List<TopicDetails.Partition> partitions, Set<AclOperation> may) {}
+            TopicDetails.Summary summary,
+            List<TopicDetails.Partition> partitions,
+            Set<AclOperation> may,
+            Optional<MirrorOf> mirror) {}
 
     /// `source` is where the value comes from, such as `DEFAULT_CONFIG`.
     private record TopicSetting(String key, @Nullable String value, String source, String documentation) {}
@@ -116,14 +121,19 @@ public record TopicRoutes(ClientPool clients) {
         offsets.endsOfExisting(starts.keySet())
                 .forEach((partition, end) ->
                         records.merge(partition.topic(), end - AdminResults.resultFor(partition, starts), Long::sum));
+        Map<String, MirrorOf> mirrors = mirrors(call);
         List<TopicRow> rows = topics.stream()
-                .map(topic -> row(topic, records.getOrDefault(topic.name(), 0L)))
+                .map(topic -> row(topic, records.getOrDefault(topic.name(), 0L), mirrors))
                 .sorted(Comparator.comparing(TopicRow::name))
                 .toList();
         return new TopicList(page.total(), rows);
     }
 
-    private static TopicRow row(TopicDescription topic, long records) {
+    private Map<String, MirrorOf> mirrors(Call call) {
+        return clients.withLinkClient(call, links -> MirrorOf.topics(links::list));
+    }
+
+    private static TopicRow row(TopicDescription topic, long records, Map<String, MirrorOf> mirrors) {
         PartitionHealth health = PartitionHealth.of(List.of(topic), _ -> 1);
         return new TopicRow(
                 topic.name(),
@@ -132,7 +142,8 @@ public record TopicRoutes(ClientPool clients) {
                 TopicDetails.summary(topic).replicas(),
                 records,
                 health.leaderless().size(),
-                health.underReplicated().size());
+                health.underReplicated().size(),
+                Optional.ofNullable(mirrors.get(topic.name())));
     }
 
     private void create(Call call) {
@@ -145,7 +156,10 @@ public record TopicRoutes(ClientPool clients) {
         Admin admin = clients.admin(call);
         TopicDescription topic = named(admin, call);
         return new TopicView(
-                TopicDetails.summary(topic), TopicDetails.partitions(admin, topic), topic.authorizedOperations());
+                TopicDetails.summary(topic),
+                TopicDetails.partitions(admin, topic),
+                topic.authorizedOperations(),
+                Optional.ofNullable(mirrors(call).get(topic.name())));
     }
 
     private List<TopicSetting> settings(Call call) {

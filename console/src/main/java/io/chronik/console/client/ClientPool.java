@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.NodeClient;
+import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryTransport;
 import io.chronik.server.http.Call;
@@ -52,6 +53,10 @@ public final class ClientPool {
 
     public RegistryTransport registry(Call call) {
         return clientsOf(call)::sendToRegistry;
+    }
+
+    public <T> T withLinkClient(Call call, Function<LinkClient, T> work) {
+        return clientsOf(call).withLinkClient(work);
     }
 
     /// Decodes records with the schemas that the user may read.

@@ -3,6 +3,7 @@ package io.chronik.console.client;
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
@@ -20,12 +21,14 @@ final class UserClients implements AutoCloseable {
     private final Admin admin;
     private final IdleConnections<NodeClient> nodeClients;
     private final IdleConnections<RegistryConnection> registries;
+    private final IdleConnections<LinkClient> linkClients;
     private final SchemaCache schemas = new SchemaCache();
 
     UserClients(Map<String, Object> properties) {
         this.admin = Admin.create(properties);
         this.nodeClients = new IdleConnections<>(() -> new NodeClient(properties), NodeClient::close);
         this.registries = new IdleConnections<>(() -> new RegistryConnection(properties), RegistryConnection::close);
+        this.linkClients = new IdleConnections<>(() -> new LinkClient(properties), LinkClient::close);
     }
 
     Admin admin() {
@@ -34,6 +37,10 @@ final class UserClients implements AutoCloseable {
 
     <T> T withNodeClient(Function<NodeClient, T> work) {
         return nodeClients.with(work);
+    }
+
+    <T> T withLinkClient(Function<LinkClient, T> work) {
+        return linkClients.with(work);
     }
 
     RegistryResponse sendToRegistry(RegistryRequest request) {
@@ -54,6 +61,7 @@ final class UserClients implements AutoCloseable {
     public void close() {
         nodeClients.close();
         registries.close();
+        linkClients.close();
         admin.close(CLOSE_TIMEOUT);
     }
 }

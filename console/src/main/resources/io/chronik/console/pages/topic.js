@@ -5,6 +5,7 @@ import { Command, counted, Loaded, pageOf, Pager, Row, Soft, Stack, Table, Tabs,
 import { href, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
 import { GroupLink, TIME_LAG } from "./lag.js";
+import { MirrorNotice } from "./link-parts.js";
 import { Messages } from "./messages.js";
 import { Produce } from "./produce.js";
 import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
@@ -81,16 +82,19 @@ export const Topic = view(({ name, tab, query, session }) => {
   const size = useData(loaded.data && pathOf("topic", name, "/size"));
   const schemas = useTopicSchemas(name, loaded.data);
   const may = loaded.data?.may;
+  const mirror = loaded.data?.mirror;
+  const readOnly = mirror && { disabled: true, title: "A mirror is read-only until it is promoted" };
   const address = (each) => href(each ? ["topics", name, each] : ["topics", name]);
   const [, content] = TABS.get(tab) ?? TABS.get(undefined);
   return Stack(
     Row(
       h1(oneLine(name)),
       may && [
-        Opener("Produce", "produce", null, { class: "main", ...needs(session, "WRITE", may) }),
+        Opener("Produce", "produce", null, { class: "main", ...needs(session, "WRITE", may), ...readOnly }),
         Opener("Delete", "delete", null, needs(session, "DELETE", may)),
       ],
     ),
+    MirrorNotice(mirror),
     loaded.data && TopicFacts({ name, topic: loaded.data, size, schemas, session }),
     Tabs(
       "Topic",

@@ -4,6 +4,7 @@ import { Action, Check, Field, needs, Opener, UrlField, useFields } from "../for
 import { Command, counted, Loaded, Pager, Row, Stack, Table, Toned } from "../parts.js";
 import { go, href, stated, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
+import { MirrorBadge } from "./link-parts.js";
 import { Topic } from "./topic.js";
 
 const { a, h1 } = tags;
@@ -64,7 +65,7 @@ const Topics = view(({ query, session }) => {
         "Topics",
         topics,
         [
-          ["Name", ({ name }) => a({ href: href(["topics", name]) }, name), "wrap"],
+          ["Name", ({ name, mirror }) => [a({ href: href(["topics", name]) }, name), MirrorBadge(mirror)], "wrap"],
           counted("Partitions", "partitions"),
           counted("Replicas", "replicas"),
           counted("Records", "records"),

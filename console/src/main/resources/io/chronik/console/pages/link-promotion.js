@@ -1,0 +1,64 @@
+// The dialog that promotes mirrors, and what a promotion has lost.
+import { change, pathOf } from "../api.js";
+import { chronik, oneLine, some } from "../format.js";
+import { Check, Dialog, Field, Form, useFields, useWork } from "../forms.js";
+import { Command, Notice, Row, Soft, Table, Toned } from "../parts.js";
+import { stated } from "../place.js";
+import { tags, useState, view } from "../view.js";
+
+const { button } = tags;
+
+export function Losses({ partitions }) {
+  const sum = (of) => partitions.reduce((total, each) => total + (of(each) ?? 0), 0);
+  const lost = sum((each) => each.lostRecords ?? each.lastKnownLag);
+  const aborted = sum((each) => each.abortedTransactions);
+  const isUnknown = partitions.some((each) => each.lostRecords === undefined);
+  const losses = [
+    lost > 0 && `lost ${isUnknown ? "at least " : ""}${some(lost, "record")}`,
+    aborted > 0 && `aborted ${some(aborted, "open transaction")}`,
+    isUnknown && "the source's end is unknown, so any later records there are lost",
+  ].filter(Boolean);
+  return losses.length > 0 ? Toned("warn", losses.join("; ")) : "nothing was lost";
+}
+
+const Outcome = ({ promoted, notPromoted, warnings }) => [
+  notPromoted.length > 0
+    ? Notice("bad", `${some(notPromoted.length, "topic")} cannot be promoted yet.`)
+    : Notice("good", `Promoted ${some(promoted.length, "topic")}. Producers can now use this cluster.`),
+  warnings.map((warning) => Notice("warn", oneLine(warning))),
+  Table(
+    "Outcome",
+    [...notPromoted, ...promoted],
+    [
+      ["Topic", ({ topic }) => topic, "wrap"],
+      ["Outcome", (each) => each.cause ?? Losses(each), "wrap"],
+    ],
+  ),
+];
+
+/** Promotes the whole link, or only `topic`. */
+export const Promotion = view(({ name, topic }) => {
+  const [{ typed, force }, field, set] = useFields({ typed: "", force: false });
+  const [outcome, setOutcome] = useState();
+  const work = useWork(async () =>
+    setOutcome(await change("POST", pathOf("link", name, "/promote"), { ...stated({ topics: topic }), force })),
+  );
+  const subject = topic ?? name;
+  return Dialog(
+    { title: topic ? `Promote topic ${topic}` : `Promote link ${name}` },
+    outcome && Outcome(outcome),
+    outcome?.notPromoted.length !== 0 &&
+      Form(
+        work.run,
+        { class: "stack" },
+        Soft(
+          "Stop the source's producers first. A promoted topic accepts producers, and never follows the source again.",
+        ),
+        Check("Force: lose what has not been copied, and abort open transactions", force, (on) => set("force", on)),
+        Field(`Type ${oneLine(subject)} to confirm`, field("typed")),
+        Command(chronik("link promote", name, topic && `--topics=${topic}`, force && "--force")),
+        work.problem,
+        Row(button({ class: force ? "danger" : "main", disabled: work.busy || typed !== oneLine(subject) }, "Promote")),
+      ),
+  );
+});
