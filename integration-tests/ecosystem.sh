@@ -4,6 +4,7 @@
 #
 #   integration-tests/ecosystem.sh           all of them
 #   integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams connect mirrormaker spring
+#   integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
@@ -20,6 +21,7 @@ for name in "$@"; do
     streams) tests+=(--select-class=io.chronik.it.streams.WordCountTest) ;;
     connect) tests+=(--select-class=io.chronik.it.connect.ConnectTest) ;;
     mirrormaker) tests+=(--select-class=io.chronik.it.connect.MirrorMakerTest) ;;
+    migration) tests+=(--select-class=io.chronik.it.link.MigrationUnderLoadTest) ;;
     spring) tests+=(--select-class=io.chronik.it.spring.LedgerTest) ;;
     *)
       sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' "$0"

@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# Runs a single Apache Kafka broker on loopback, to compare Chronik with. Kafka comes from Maven Central
+# Runs an Apache Kafka broker on loopback, to compare Chronik with or to mirror from. Kafka comes from Maven Central
 # (bench/kafka/pom.xml). It listens on PORT, and its controller on PORT + 1.
 #
 #   integration-tests/kafka.sh PORT DIR [key=value...]   runs it in the foreground, with its data in DIR
+#   integration-tests/kafka.sh --install                 only downloads Kafka
 #
+# The settings override those of a single broker. KAFKA_JVM_OPTS has more options for the JVM.
 # Other scripts in this directory source this file and call start_kafka.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
@@ -41,9 +43,11 @@ group.initial.rebalance.delay.ms=0
 PROPERTIES
     printf '%s\n' "$@"
   } >"$dir/server.properties"
-  "$java" -Xmx256m -cp "$(cat "$peer/classpath")" kafka.tools.StorageTool format --ignore-formatted \
-    -t Q2hyb25pa0JlbmNoUGVlcg -c "$dir/server.properties" >/dev/null
-  exec "$java" -Xmx1g -XX:+UseSerialGC -cp "$(cat "$peer/classpath")" kafka.Kafka "$dir/server.properties"
+  [ -f "$dir/data/meta.properties" ] ||
+    "$java" -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$(cat "$peer/classpath")" kafka.tools.StorageTool \
+      format --ignore-formatted -t Q2hyb25pa0JlbmNoUGVlcg -c "$dir/server.properties" >/dev/null
+  # shellcheck disable=SC2086
+  exec "$java" -Xmx1g -XX:+UseSerialGC ${KAFKA_JVM_OPTS:-} -cp "$(cat "$peer/classpath")" kafka.Kafka "$dir/server.properties"
 }
 
 # start_kafka PORT [key=value...]: starts a broker in the background and returns when its port is open. The broker is
@@ -63,7 +67,10 @@ start_kafka() {
 }
 
 if [ "${BASH_SOURCE[0]}" = "$0" ]; then
-  if [ $# -lt 2 ]; then
+  if [ "${1:-}" = --install ]; then
+    fetch_kafka
+    exit 0
+  elif [ $# -lt 2 ]; then
     sed -n '2,/^set /{/^set /d;s/^# \{0,1\}//;p;}' kafka.sh
     exit 2
   fi

@@ -14,8 +14,8 @@ import org.apache.kafka.streams.kstream.Grouped;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 
-/// A Kafka Streams application that counts words: `WordCount BOOTSTRAP SOURCE TARGET STATE_DIRECTORY`. Runs until
-/// it is killed.
+/// A Kafka Streams application that counts words: `WordCount BOOTSTRAP SOURCE TARGET STATE_DIRECTORY [KEY=VALUE...]`.
+/// Runs until it is killed.
 final class WordCount {
     private static final Pattern WORD = Pattern.compile("\\p{L}+");
 
@@ -48,6 +48,10 @@ final class WordCount {
         settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
         // What a killed one had is taken over soon.
         settings.put("session.timeout.ms", "6000");
+        for (String setting : List.of(arguments).subList(4, arguments.length)) {
+            String[] parts = setting.split("=", 2);
+            settings.put(parts[0], parts[1]);
+        }
         KafkaStreams streams = new KafkaStreams(topology(arguments[1], arguments[2]), settings);
         streams.setUncaughtExceptionHandler(_ -> StreamThreadExceptionResponse.REPLACE_THREAD);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(streams::close));

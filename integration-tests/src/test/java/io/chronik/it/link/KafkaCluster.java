@@ -1,0 +1,124 @@
+package io.chronik.it.link;
+
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.chronik.it.cluster.ClusterProcess;
+import io.chronik.it.node.Clients;
+import io.chronik.it.node.Command;
+import io.chronik.it.node.Node;
+import io.chronik.it.node.Ports;
+import io.chronik.it.node.Service;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+
+/// Real Apache Kafka brokers from `kafka.sh`, each also a controller. Ids start at 1.
+final class KafkaCluster implements Node, AutoCloseable {
+    private static final String SCRIPT = Path.of("kafka.sh").toAbsolutePath().toString();
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+
+    private final List<Integer> ports;
+    private final List<Service> brokers = new ArrayList<>();
+    private final Admin admin;
+
+    /// Starts the brokers without waiting for them. Skips the test if Kafka cannot be installed, except in CI.
+    KafkaCluster(int count, Path directory) throws IOException {
+        install();
+        Files.createDirectories(directory);
+        ports = IntStream.range(0, count).mapToObj(_ -> Ports.free(2)).toList();
+        for (int id = 1; id <= count; id++) {
+            List<String> command = new ArrayList<>(List.of(
+                    "env",
+                    "KAFKA_JVM_OPTS=-Xmx384m -XX:TieredStopAtLevel=1",
+                    SCRIPT,
+                    ports.get(id - 1).toString(),
+                    directory.resolve("broker-" + id).toString()));
+            command.addAll(settings(id));
+            brokers.add(new Service(directory.resolve("broker-" + id + ".log"), command).start());
+        }
+        admin = Clients.admin(this, "request.timeout.ms", 10_000, "default.api.timeout.ms", 25_000);
+    }
+
+    private static void install() {
+        Command.Result result = Command.run(Duration.ofMinutes(5), List.of(SCRIPT, "--install"));
+        if (result.exitCode() == 0) return;
+        String reason = "Kafka could not be installed:\n" + result.err();
+        if ("true".equals(System.getenv("CI"))) throw new AssertionError(reason);
+        abort(reason);
+    }
+
+    private List<String> settings(int id) {
+        int count = ports.size();
+        String voters = IntStream.range(0, count)
+                .mapToObj(index -> (index + 1) + "@" + HOST + ":" + (ports.get(index) + 1))
+                .collect(Collectors.joining(","));
+        return List.of(
+                "node.id=" + id,
+                "controller.quorum.voters=" + voters,
+                "default.replication.factor=" + count,
+                "min.insync.replicas=" + (count / 2 + 1),
+                "offsets.topic.replication.factor=" + count,
+                "offsets.topic.num.partitions=2",
+                "transaction.state.log.replication.factor=" + count,
+                "transaction.state.log.min.isr=" + (count / 2 + 1),
+                "transaction.state.log.num.partitions=2",
+                "log.cleaner.backoff.ms=200",
+                "log.cleaner.dedupe.buffer.size=4194304",
+                "log.initial.task.delay.ms=0",
+                "num.network.threads=1",
+                "num.io.threads=2");
+    }
+
+    /// Waits until every broker is registered and every replica is in sync.
+    KafkaCluster awaitHealthy() {
+        ClusterProcess.await("a healthy Kafka cluster")
+                .atMost(START_TIMEOUT)
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> Clients.get(admin.describeCluster().nodes()).size() == ports.size() && isInSync());
+        return this;
+    }
+
+    private boolean isInSync() {
+        var names = Clients.get(
+                admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+        return Clients.get(admin.describeTopics(names).allTopicNames()).values().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .allMatch(each -> each.isr().size() == each.replicas().size());
+    }
+
+    Service broker(int id) {
+        return brokers.get(id - 1);
+    }
+
+    Admin admin() {
+        return admin;
+    }
+
+    @Override
+    public int port() {
+        return ports.getFirst();
+    }
+
+    @Override
+    public String bootstrap() {
+        return ports.stream().map(port -> HOST + ":" + port).collect(Collectors.joining(","));
+    }
+
+    @Override
+    public boolean isChronik() {
+        return false;
+    }
+
+    @Override
+    public void close() {
+        admin.close(Duration.ZERO);
+        brokers.forEach(Service::kill);
+    }
+}

@@ -1,0 +1,70 @@
+package io.chronik.it.link;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.chronik.cli.Chronik;
+import io.chronik.it.cluster.ClusterProcess;
+import io.chronik.it.node.Command;
+import io.chronik.it.node.Node;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/// Runs `chronik` against one cluster, in this JVM, and keeps all that it prints.
+final class LinkCommands {
+    private final String connection;
+    private final StringBuilder transcript = new StringBuilder();
+
+    LinkCommands(Node cluster) {
+        this("-b " + cluster.bootstrap());
+    }
+
+    /// `connection` has the options that select the cluster.
+    LinkCommands(String connection) {
+        this.connection = connection;
+    }
+
+    Command.Result run(String line) {
+        String[] arguments = (line + " " + connection).split(" ");
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exitCode = Chronik.commandLine(arguments)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(arguments);
+        transcript.append(out).append(err);
+        return new Command.Result(exitCode, out.toString(), err.toString());
+    }
+
+    /// The result of a command, whatever its exit code.
+    JsonNode json(String line) {
+        try {
+            return new ObjectMapper().readTree(run(line + " -o json").out());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Waits until the status of one topic of the link satisfies `condition`, and returns it.
+    JsonNode awaitTopic(String link, String topic, Predicate<JsonNode> condition) {
+        return ClusterProcess.await("the status of " + topic)
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> topicStatus(link, topic), status -> !status.isMissingNode() && condition.test(status));
+    }
+
+    JsonNode topicStatus(String link, String topic) {
+        JsonNode topics = json("link status " + link).path("topics");
+        return topics.valueStream()
+                .filter(each -> each.path("topic").asText().equals(topic))
+                .findFirst()
+                .orElse(topics.path(topic));
+    }
+
+    String transcript() {
+        return transcript.toString();
+    }
+}
