@@ -1,6 +1,7 @@
 package io.chronik.metadata;
 
 import io.chronik.metadata.link.LinksImage;
+import io.chronik.metadata.recovery.RecoveryImage;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +26,8 @@ public record ClusterImage(
         PMap<String, Short> features,
         ReplicaIndex replicas,
         SecurityImage security,
-        LinksImage links) {
+        LinksImage links,
+        RecoveryImage recovery) {
 
     /// The resource of cluster-wide dynamic configs.
     public static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -51,7 +53,8 @@ public record ClusterImage(
                 HashTreePMap.empty(),
                 ReplicaIndex.of(topicsById.values()),
                 SecurityImage.EMPTY,
-                LinksImage.EMPTY);
+                LinksImage.EMPTY,
+                RecoveryImage.NONE);
     }
 
     public Optional<TopicImage> topic(String name) {
@@ -88,7 +91,17 @@ public record ClusterImage(
     /// The same state at another index. Raft's control records take indexes without changing the state.
     public ClusterImage at(long index) {
         return new ClusterImage(
-                index, topicsByName, topicsById, nodes, configs, nextProducerId, features, replicas, security, links);
+                index,
+                topicsByName,
+                topicsById,
+                nodes,
+                configs,
+                nextProducerId,
+                features,
+                replicas,
+                security,
+                links,
+                recovery);
     }
 
     /// The topics that node `id` has replicas of, sorted by name.
@@ -120,7 +133,8 @@ public record ClusterImage(
                 features,
                 changed,
                 security,
-                links);
+                links,
+                recovery);
     }
 
     /// Only for changes that leave the replicas where they are.
@@ -139,7 +153,8 @@ public record ClusterImage(
                 features,
                 replicas.without(topic.id()),
                 security,
-                links);
+                links,
+                recovery);
     }
 
     ClusterImage with(NodeImage node) {
@@ -157,7 +172,8 @@ public record ClusterImage(
                 features,
                 replicas,
                 security,
-                links);
+                links,
+                recovery);
     }
 
     ClusterImage with(ConfigResource resource, PMap<String, String> settings) {
@@ -173,12 +189,23 @@ public record ClusterImage(
                 features,
                 replicas,
                 security,
-                links);
+                links,
+                recovery);
     }
 
     ClusterImage withNextProducerId(long next) {
         return new ClusterImage(
-                appliedIndex, topicsByName, topicsById, nodes, configs, next, features, replicas, security, links);
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                nodes,
+                configs,
+                next,
+                features,
+                replicas,
+                security,
+                links,
+                recovery);
     }
 
     ClusterImage withFeature(String name, short level) {
@@ -193,7 +220,8 @@ public record ClusterImage(
                 changed,
                 replicas,
                 security,
-                links);
+                links,
+                recovery);
     }
 
     ClusterImage with(SecurityImage changed) {
@@ -207,7 +235,8 @@ public record ClusterImage(
                 features,
                 replicas,
                 changed,
-                links);
+                links,
+                recovery);
     }
 
     ClusterImage with(LinksImage changed) {
@@ -221,6 +250,22 @@ public record ClusterImage(
                 features,
                 replicas,
                 security,
+                changed,
+                recovery);
+    }
+
+    ClusterImage with(RecoveryImage changed) {
+        return new ClusterImage(
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                nodes,
+                configs,
+                nextProducerId,
+                features,
+                replicas,
+                security,
+                links,
                 changed);
     }
 }

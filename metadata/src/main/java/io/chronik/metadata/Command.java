@@ -31,6 +31,7 @@ public sealed interface Command
                 Command.UnfenceNode,
                 Command.UpdateIsr,
                 LinkCommand,
+                RecoveryCommand,
                 SecurityCommand {
     /// Changes nothing, but takes an index in the log.
     record Noop() implements Command {}

@@ -36,6 +36,7 @@ final class CommandApplier {
             case Command.AssignPartition assign -> assignPartition(image, assign);
             case Command.SetPartitionLeader elections -> setPartitionLeader(image, elections);
             case Command.UpdateIsr update -> updateIsr(image, update);
+            case RecoveryCommand change -> image.with(change.applyTo(image.recovery()));
             case LinkCommand change -> image.with(LinkCommandApplier.to(image.links(), change));
             case SecurityCommand change -> image.with(SecurityCommandApplier.to(image.security(), change));
         };

@@ -39,6 +39,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     private static int requiredBy(Command command) {
         return switch (command) {
             case SecurityCommand _ -> SECURITY;
+            case RecoveryCommand _ -> OPERATIONS;
             case LinkCommand _ -> OPERATIONS;
             default -> FIRST;
         };

@@ -59,7 +59,7 @@ class CommandCodecTest {
     @Test
     void everyKindOfCommandHasASample() {
         // Given
-        List<Class<?>> kinds = Stream.of(Command.class, SecurityCommand.class, LinkCommand.class)
+        List<Class<?>> kinds = Stream.of(Command.class, SecurityCommand.class, LinkCommand.class, RecoveryCommand.class)
                 .flatMap(family -> Arrays.stream(family.getPermittedSubclasses()))
                 .toList();
 

@@ -17,7 +17,7 @@ final class SampleCommands {
     private SampleCommands() {}
 
     static List<Command> all() {
-        return Stream.of(ofTheCluster(), SampleSecurity.all(), SampleLinks.all())
+        return Stream.of(ofTheCluster(), SampleSecurity.all(), SampleLinks.all(), SampleRecovery.all())
                 .flatMap(List::stream)
                 .toList();
     }

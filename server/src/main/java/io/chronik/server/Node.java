@@ -7,6 +7,7 @@ import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.startup.Readiness;
+import io.chronik.server.startup.RejoinNeeded;
 import io.chronik.server.startup.StartChecks;
 import io.chronik.server.wiring.ClusterEntry;
 import io.chronik.server.wiring.ConfiguredNode;
@@ -67,7 +68,10 @@ public final class Node implements AutoCloseable {
             return new Node(lifecycle, configured, serving);
         } catch (Exception failure) {
             stop(lifecycle, readiness);
-            throw StartChecks.explained(failure);
+            RuntimeException explained = StartChecks.explained(failure);
+            if (!(explained.getCause() instanceof RejoinNeeded rejoin)) throw explained;
+            rejoin.prepare();
+            return start(config, features, onFatal, aroundRequests);
         }
     }
 

@@ -17,6 +17,6 @@ import picocli.CommandLine.Command;
         })
 public final class ClusterCommand extends CommandGroup {
     public ClusterCommand() {
-        super(new ClusterStatus(), new HealthCommand(), new UpgradeCommand());
+        super(new ClusterStatus(), new HealthCommand(), new UpgradeCommand(), new RecoverCommand());
     }
 }

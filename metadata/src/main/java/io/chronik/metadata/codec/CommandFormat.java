@@ -4,6 +4,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.SecurityCommand;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigResource;
@@ -78,6 +79,7 @@ final class CommandFormat {
                 out.number("leaderEpoch", update.leaderEpoch());
                 out.number("partitionEpoch", update.partitionEpoch());
             }
+            case RecoveryCommand change -> RecoveryFormat.write(out, change);
             case LinkCommand change -> LinkFormat.write(out, change);
             case SecurityCommand change -> SecurityFormat.write(out, change);
         }
@@ -127,6 +129,7 @@ final class CommandFormat {
 
     private static Command readOfFamily(String type, FieldReader in) {
         Command command = LinkFormat.read(type, in);
+        if (command == null) command = RecoveryFormat.read(type, in);
         return command != null ? command : SecurityFormat.read(type, in);
     }
 

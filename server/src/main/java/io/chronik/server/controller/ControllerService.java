@@ -160,7 +160,8 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                         originOf(spec),
                         newest -> decider.decide(request, new Context(newest, settings, catalog, limits)));
             case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
-                forwardToQuorum(spec.api(), completed.apply(request, image.current()));
+                forwardToQuorum(
+                        spec.api(), VoterRequests.withInternalId(completed.apply(request, image.current()), identity));
         };
     }
 
@@ -183,9 +184,9 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// Registers a new process of a node. It stays fenced until its heartbeats show that it has caught up with the
     /// metadata.
     public CompletableFuture<BrokerRegistrationResponseData> registerBroker(BrokerRegistrationRequestData request) {
-        if (!request.clusterId().equals(identity.clusterId())) {
+        if (!request.clusterId().equals(identity.internalClusterId())) {
             return CompletableFuture.failedFuture(new InconsistentClusterIdException(
-                    "This is cluster " + identity.clusterId() + ", not " + request.clusterId() + "."));
+                    "This is cluster " + identity.internalClusterId() + ", not " + request.clusterId() + "."));
         }
         return asController(leading -> leading.nodes().register(RegistrationRequests.of(request)))
                 .thenApply(registered -> new BrokerRegistrationResponseData().setBrokerEpoch(registered.epoch()));
@@ -232,7 +233,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         Term term = new Term(epoch);
         NodeSupervision nodes = new NodeSupervision(lane, identity.nodeId(), term, settings, catalog, timeouts);
         ControllerTasks.Voters voters =
-                ControllerTasks.Voters.of(raft, identity.clusterId(), settings.brokerProperties());
+                ControllerTasks.Voters.of(raft, identity.internalClusterId(), settings.brokerProperties());
         ControllerTasks tasks =
                 new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, timeouts.balanceMs(), voters);
         role = new Role.Leading(

@@ -12,6 +12,7 @@ import io.chronik.metadata.controller.nodes.VoterPromotion;
 import io.chronik.metadata.controller.partitions.DrainPlan;
 import io.chronik.metadata.controller.partitions.InternalTopicGrowth;
 import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
+import io.chronik.metadata.controller.recovery.Regrowth;
 import io.chronik.metadata.controller.security.DelegationTokens;
 import io.chronik.server.quorum.MetadataLog;
 import java.util.ArrayList;
@@ -38,10 +39,12 @@ final class ControllerTasks {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerTasks.class);
     private static final long DRAIN_MS = 1_000;
     private static final long GROWTH_MS = 5_000;
+    private static final long REGROWTH_MS = 1_000;
     private static final long VOTERS_MS = 1_000;
     private static final long INDEXES_MS = 10_000;
     private static final long TOKENS_MS = 3_600_000;
     private static final int MAX_MOVES = 20;
+    private static final int MAX_REGROWING = 100;
     private static final int MAX_ELECTIONS = 1_000;
     private static final int INTERNAL_REPLICATION_FACTOR = 3;
 
@@ -82,6 +85,9 @@ final class ControllerTasks {
         this.decisions = decisions;
         PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
         tasks.add(new Task(DRAIN_MS, newest -> DrainPlan.next(newest, MAX_MOVES)));
+        tasks.add(new Task(
+                REGROWTH_MS,
+                newest -> newest.recovery().generation() == 0 ? List.of() : Regrowth.next(newest, MAX_REGROWING)));
         tasks.add(growth(Topic.GROUP_METADATA_TOPIC_NAME, "offsets.topic.replication.factor", settings));
         tasks.add(growth(Topic.TRANSACTION_STATE_TOPIC_NAME, "transaction.state.log.replication.factor", settings));
         tasks.add(growth(InternalTopics.SCHEMAS, "offsets.topic.replication.factor", settings));

@@ -1,10 +1,13 @@
 package io.chronik.server.controller;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.server.quorum.NodeIdentity;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddRaftVoterRequestData;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
+import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /// Completes requests about voters, and adapts their responses to older versions.
 final class VoterRequests {
@@ -28,6 +31,19 @@ final class VoterRequests {
                                 .setHost(endpoint.host())
                                 .setPort(endpoint.port())));
         return complete;
+    }
+
+    /// An operator names the cluster id that clients see, which the quorum of a recovered cluster would reject.
+    static ApiMessage withInternalId(ApiMessage request, NodeIdentity identity) {
+        return switch (request) {
+            case AddRaftVoterRequestData add
+            when identity.clusterId().equals(add.clusterId()) ->
+                add.duplicate().setClusterId(identity.internalClusterId());
+            case RemoveRaftVoterRequestData remove
+            when identity.clusterId().equals(remove.clusterId()) ->
+                remove.duplicate().setClusterId(identity.internalClusterId());
+            default -> request;
+        };
     }
 
     static DescribeQuorumResponseData described(DescribeQuorumResponseData response, short version) {

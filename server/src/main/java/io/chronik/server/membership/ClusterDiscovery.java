@@ -8,6 +8,7 @@ import io.chronik.server.membership.StaticBootstrap.Action;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.NodeIdentity;
+import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.directory.BootstrapNode;
 import io.chronik.server.quorum.directory.MetadataDirectory;
@@ -101,12 +102,13 @@ public final class ClusterDiscovery {
                         wantedClusterId.orElseGet(() -> Uuid.randomUuid().toString()),
                         raft,
                         others);
-            case Action.Join(String clusterId) -> {
+            case Action.Join(String quorumId) -> {
+                String clusterId = QuorumId.parse(quorumId).clusterId();
                 if (!wantedClusterId.orElse(clusterId).equals(clusterId)) {
                     throw new UnusableDataDirectory("the nodes named by --cluster or --join belong to cluster "
                             + clusterId + ", not to cluster " + wantedClusterId.get());
                 }
-                yield directory.join(nodeId, clusterId);
+                yield directory.join(nodeId, quorumId);
             }
             case Action.Wait(List<String> missing) -> throw new IllegalArgumentException("still missing " + missing);
         };

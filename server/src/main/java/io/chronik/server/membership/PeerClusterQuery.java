@@ -6,20 +6,32 @@ import io.chronik.server.peer.PeerNetwork;
 import io.chronik.server.peer.PeerNetwork.Purpose;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 
 /// Asks the node at a configured address which cluster it belongs to.
 public record PeerClusterQuery(PeerNetwork network) implements ClusterDiscovery.Query {
+    /// Marks a DescribeCluster request that wants [ClusterDiscovery#response], with the [QuorumId] as the cluster id.
+    /// An earlier release ignores it.
+    public static final int TAG = 30_060;
+
     private static final int TIMEOUT_MS = 1_000;
 
     @Override
     public CompletionStage<PeerState> send(HostPort address) {
+        return describe(address).thenApply(ClusterDiscovery::read);
+    }
+
+    public CompletionStage<DescribeClusterResponseData> describe(HostPort address) {
+        DescribeClusterRequestData request = new DescribeClusterRequestData();
+        request.unknownTaggedFields().add(new RawTaggedField(TAG, new byte[0]));
         return network.to(address, Purpose.PROBE)
-                .send(new DescribeClusterRequest.Builder(new DescribeClusterRequestData()), TIMEOUT_MS)
+                .send(new DescribeClusterRequest.Builder(request), TIMEOUT_MS)
                 .thenApply(answer -> {
                     try {
-                        return ClusterDiscovery.read(((DescribeClusterResponse) answer.body()).data());
+                        return ((DescribeClusterResponse) answer.body()).data();
                     } finally {
                         answer.release().run();
                     }

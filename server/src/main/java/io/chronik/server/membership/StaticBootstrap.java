@@ -1,6 +1,7 @@
 package io.chronik.server.membership;
 
 import io.chronik.server.config.HostPort;
+import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.directory.BootstrapNode;
 import io.chronik.server.quorum.directory.UnusableDataDirectory;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
         /// Another node that has no cluster yet. `candidacy` is its [DynamicQuorum#candidacy].
         record Discovering(BootstrapNode node, int candidacy) implements PeerState {}
 
+        /// `clusterId` is the text of its [QuorumId].
         record Member(String clusterId) implements PeerState {}
     }
 
@@ -76,6 +78,9 @@ public record StaticBootstrap(int self, SortedMap<Integer, HostPort> initialVote
         states.forEach((address, state) -> {
             if (state instanceof PeerState.Member(String clusterId)) clusters.put(clusterId, address);
         });
+        // A node from before a recovery may have returned, and is about to stop.
+        List<QuorumId> found = clusters.keySet().stream().map(QuorumId::parse).toList();
+        clusters.keySet().removeIf(id -> found.stream().anyMatch(other -> other.supersedes(QuorumId.parse(id))));
         if (clusters.size() > 1) {
             throw new UnusableDataDirectory("the nodes named by --cluster or --join belong to different clusters: "
                     + clusters + "; name nodes of one cluster");

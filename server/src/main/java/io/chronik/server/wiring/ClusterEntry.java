@@ -17,7 +17,6 @@ import io.chronik.server.quorum.address.AddressChange;
 import io.chronik.server.quorum.address.NodeAddress;
 import io.chronik.server.quorum.address.NodeIdentityProbe;
 import io.chronik.server.quorum.directory.MetadataDirectory;
-import io.chronik.server.quorum.directory.PeerQuorumQuery;
 import io.chronik.server.quorum.directory.RecoveredLog;
 import io.chronik.server.quorum.directory.StaleDiskCheck;
 import io.chronik.server.quorum.transport.PeerRaftChannel;
@@ -49,11 +48,12 @@ public record ClusterEntry(NodeResources resources) {
         NodeIdentity found = known.orElseGet(() -> newIdentity(directory, raft));
         resources.node().readiness().waitsFor("recovering the metadata");
         AddressChange addressChange = addressChange(found, known.isEmpty(), raft);
+        FenceWatch fence = resources.lifecycle().onStop(new FenceWatch(resources, found, addressChange.addresses()));
         NodeIdentity identity = known.isEmpty()
                 ? found
-                : StaleDiskCheck.check(
-                        found, directory, raft, addressChange.addresses(), new PeerQuorumQuery(peers.network()));
-        peers.join(identity.clusterId(), _ -> Optional.empty());
+                : fence.checkAtStart(
+                        query -> StaleDiskCheck.check(found, directory, raft, addressChange.addresses(), query));
+        peers.join(identity.internalClusterId(), _ -> Optional.empty());
         Lane timers = lanes.lane("raft timers", peers.clock());
         MetadataQuorum quorum = MetadataQuorum.start(
                 identity,
@@ -75,6 +75,7 @@ public record ClusterEntry(NodeResources resources) {
                 lanes.lane("images"),
                 failure -> resources.node().fatal().fail("the metadata quorum failed", failure));
         if (addressChange.needsAnnouncer()) announce(quorum, raft.listener());
+        fence.watch(quorum, raft.listener());
         return quorum;
     }
 

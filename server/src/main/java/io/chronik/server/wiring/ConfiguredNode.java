@@ -8,6 +8,7 @@ import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.metrics.NodeMetrics;
+import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.startup.IsrReadiness;
 import io.chronik.server.startup.Readiness;
 import io.chronik.server.startup.StartChecks;
@@ -48,6 +49,7 @@ public record ConfiguredNode(
         FatalFailure fatal = new FatalFailure(onFatal);
         NodeMetricsSource metricsSource = new NodeMetricsSource(config);
         NodeMetrics metrics = new NodeMetrics(metricsSource);
+        metrics.register(families -> RecoveryStatus.collect(families, metricsSource.image()));
         // HTTP opens before anything slow and closes last, so that probes can see what the node is waiting for.
         NodeHttp http = lifecycle.onStop(new NodeHttp(config, readiness));
         Lanes lanes = lifecycle.onStop(

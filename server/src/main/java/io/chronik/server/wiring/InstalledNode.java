@@ -3,13 +3,16 @@ package io.chronik.server.wiring;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.config.NodeConfig;
+import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
 import io.chronik.server.history.StatsHistory;
 import io.chronik.server.impersonation.InternalClient;
+import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.security.NodeSecurity;
+import java.util.List;
 
 /// The phase in which security takes effect and the features are installed. It must precede the node's registration:
 /// the ACLs are then known before any client or HTTP request can see the cluster, and coordinators hear of every
@@ -29,6 +32,12 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
         ClusterContext cluster = context(joined, security, new ApiRegistry(table));
         StatsHistory stats = new StatsHistory(resources.metrics(), resources.store(), cluster.replicas());
         cluster.sampler().add(stats);
+        MetadataService metadata = joined.metadata();
+        node.context()
+                .health()
+                .add(() -> metadata.controllerId() == cluster.nodeId()
+                        ? RecoveryStatus.findings(metadata.image())
+                        : List.of());
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 

@@ -4,6 +4,7 @@ import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.ApiVersionsHandler;
 import io.chronik.server.api.Apis;
+import io.chronik.server.api.ProtocolExtensions;
 import io.chronik.server.api.RequestInterceptor;
 import io.chronik.server.api.SlowRequestOffloader;
 import io.chronik.server.api.cluster.ControllerHandlers;
@@ -13,9 +14,11 @@ import io.chronik.server.api.internal.RaftHandler;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.feature.ApiRegistry;
+import io.chronik.server.membership.PeerClusterQuery;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.replica.ReplicaFetchHandler;
 import java.security.SecureRandom;
+import java.util.Map;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -35,13 +38,17 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
         apis.add(ApiKeys.FETCH, fetch(raft));
         apis.add(
                 ApiKeys.DESCRIBE_CLUSTER,
-                ofFeatures.nodeExtensions().orElse(new DescribeClusterHandler(controller, node.addresses())));
+                new ProtocolExtensions(Map.of(
+                                PeerClusterQuery.TAG, node.resources().peers().discovery()))
+                        .orElse(ofFeatures
+                                .nodeExtensions()
+                                .orElse(new DescribeClusterHandler(controller, node.addresses()))));
         new ControllerHandlers(controller).of(ControllerRequests.OF_CLIENTS).forEach((api, handler) -> {
             if (!RaftHandler.APIS.contains(api)) apis.add(api, SlowRequestOffloader.offLoop(handler));
         });
         var identity = quorum.identity();
         return apis.build(new ApiVersionsHandler.Identity(
-                identity.clusterId(),
+                identity.internalClusterId(),
                 identity.nodeId(),
                 () -> Math.max(0, controller.image().appliedIndex()),
                 feature -> FeatureUpdates.level(controller.image(), feature)));

@@ -42,7 +42,7 @@ public record JoinedNode(
                 config.nodeId(), quorum.controller(), quorum.addresses(), config.listeners(), peers.port());
         PeerAddresses stored = addresses.or(quorum.log()::voterAddress);
         peers.join(
-                quorum.identity().clusterId(),
+                quorum.identity().internalClusterId(),
                 node -> stored.internalAddress(node)
                         .flatMap(address -> quorum.addresses().route(new NodeAddress(node, address))));
         return addresses;

@@ -3,6 +3,7 @@ package io.chronik.server.wiring;
 import io.chronik.base.Lane;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.server.config.HostPort;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.MetadataLog;
@@ -12,6 +13,7 @@ import io.chronik.server.quorum.address.AddressBook;
 import io.chronik.server.quorum.directory.MetadataDirectory;
 import io.chronik.server.quorum.host.RaftHost;
 import io.chronik.server.quorum.transport.RaftPeers;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -138,6 +140,11 @@ public final class MetadataQuorum implements AutoCloseable {
     /// Why this node has no controller, for an operator; empty if it has one.
     public Optional<String> missingController() {
         return raft.missingController();
+    }
+
+    /// The addresses that this node has sent Raft requests to.
+    List<HostPort> contacted() {
+        return raft.contacted();
     }
 
     /// The Raft library's own measurements.

@@ -50,7 +50,7 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
         ports.put(config.listeners().internal().name(), resources.peers().port());
         return new SessionSettings(
                 config.nodeId(),
-                quorum.identity().clusterId(),
+                quorum.identity().internalClusterId(),
                 quorum.identity().directoryId(),
                 Uuid.randomUuid(),
                 ListenerAddresses.toRegister(

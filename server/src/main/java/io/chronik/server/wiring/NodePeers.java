@@ -44,6 +44,7 @@ final class NodePeers implements AutoCloseable {
     private final SocketServer network;
     private final KafkaListener listener;
     private final InternalApis apis;
+    private final ApiHandler discovery;
     private final NettyPeerNetwork peers;
     private final LoadMonitor load;
     private final FailureClocks clocks;
@@ -63,6 +64,7 @@ final class NodePeers implements AutoCloseable {
             InterNodeTls tls,
             ApiHandler looking)
             throws BindFailure {
+        discovery = looking;
         loops = EventLoops.start(1);
         load = new LoadMonitor(
                 loops.dialer(Runnable::run),
@@ -105,6 +107,11 @@ final class NodePeers implements AutoCloseable {
     /// The port that the internal listener has got.
     int port() {
         return listener.address().getPort();
+    }
+
+    /// Tells another node who this one is, and which cluster it belongs to.
+    ApiHandler discovery() {
+        return discovery;
     }
 
     ImpersonationDispatcher impersonation() {

@@ -13,11 +13,13 @@ import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.membership.ClusterDiscovery;
+import io.chronik.server.membership.PeerClusterQuery;
 import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.quorum.directory.MetadataDirectory;
 import io.chronik.server.startup.StartChecks;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.slf4j.Logger;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
 /// event loops, and opens the internal listener, on which other nodes can ask which cluster it belongs to.
 ///
 /// @param internalAddress the address at which other nodes reach the internal listener
+/// @param fenced fails when the node finds that its cluster was recovered without it, and never completes otherwise
 public record NodeResources(
         ConfiguredNode node,
         NodeMemory memory,
@@ -35,7 +38,8 @@ public record NodeResources(
         WallClock clock,
         EventLoops loops,
         NodePeers peers,
-        HostPort internalAddress) {
+        HostPort internalAddress,
+        CompletableFuture<Void> fenced) {
     private static final Logger LOG = LoggerFactory.getLogger(NodeResources.class);
 
     /// Blocks on the disk, after an unclean shutdown for the length of the recovery.
@@ -83,7 +87,8 @@ public record NodeResources(
                 .registryAddress()
                 .ifPresent(
                         address -> LOG.atInfo().addKeyValue("address", address).log("schema registry listening"));
-        return new NodeResources(node, memory, directory, store, new SystemClock(), loops, peers, internal);
+        return new NodeResources(
+                node, memory, directory, store, new SystemClock(), loops, peers, internal, new CompletableFuture<>());
     }
 
     private static LogStore openStore(ConfiguredNode node) throws Exception {
@@ -97,14 +102,18 @@ public record NodeResources(
                 new SyncListener(node.context().metrics(), node.fatal()));
     }
 
-    /// Handles DescribeCluster from peers until this node has a cluster.
+    /// Handles DescribeCluster from peers until this node has a cluster, and later that of a [PeerClusterQuery]. A peer
+    /// of
+    /// an earlier release is not told the [QuorumId], so that it cannot join a recovered cluster.
     private static ApiHandler discoveryHandler(
             NodeConfig config, MetadataDirectory directory, CompletableFuture<HostPort> ownAddress) {
         return request -> {
+            boolean knowsRecoveries = request.body().data().unknownTaggedFields().stream()
+                    .anyMatch(field -> field.tag() == PeerClusterQuery.TAG);
+            Optional<String> clusterId = directory.quorum().map(id -> knowsRecoveries ? id.toString() : id.clusterId());
             var _ = ownAddress.thenAccept(own ->
                     request.reply(new DescribeClusterResponse(ClusterDiscovery.withCandidacy(
-                            ClusterDiscovery.response(
-                                    directory.clusterId(), config.nodeId(), directory.directoryId(), own),
+                            ClusterDiscovery.response(clusterId, config.nodeId(), directory.directoryId(), own),
                             config.cluster().dynamicQuorum()))));
         };
     }

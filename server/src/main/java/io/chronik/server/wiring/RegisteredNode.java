@@ -5,6 +5,7 @@ import io.chronik.server.http.auth.AnonymousAccess;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.startup.Readiness;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /// The last two phases: the node registers with the controller and opens its replicas, and then it serves clients.
@@ -23,7 +24,13 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
         Readiness readiness = resources.node().readiness();
         readiness.dependsOn(() -> check.obstacle().or(() -> Optional.of("opening the client listeners")));
         readiness.remind(resources.lanes().lane("start"));
-        joined.membership().member().register(joined.replicas().registry()).join();
+        CompletableFuture.anyOf(
+                        joined.membership().member().register(joined.replicas().registry()), resources.fenced())
+                .join();
+        var _ = resources.fenced().exceptionally(fenced -> {
+            resources.node().fatal().fail("the cluster was recovered without this node", fenced);
+            return null;
+        });
         joined.replicas().scheduleMaintenance(resources);
         return new RegisteredNode(installed, check);
     }

@@ -149,7 +149,10 @@ class ClusterBootstrapTest {
     }
 
     private void serve(MetadataDirectory directory, int id) {
-        up.put(address(id), ClusterDiscovery.response(directory.clusterId(), id, directory.directoryId(), address(id)));
+        up.put(
+                address(id),
+                ClusterDiscovery.response(
+                        directory.quorum().map(Object::toString), id, directory.directoryId(), address(id)));
     }
 
     private CompletableFuture<PeerState> ask(HostPort address) {

@@ -18,7 +18,7 @@ public final class AddressAnnouncements {
 
     static UpdateRaftVoterRequestData request(NodeIdentity identity, HostPort address, String listener) {
         UpdateRaftVoterRequestData request = new UpdateRaftVoterRequestData()
-                .setClusterId(identity.clusterId())
+                .setClusterId(identity.internalClusterId())
                 .setCurrentLeaderEpoch(NO_EPOCH)
                 .setVoterId(identity.nodeId())
                 .setVoterDirectoryId(identity.directoryId());

@@ -21,7 +21,7 @@ public record NodeIdentityProbe(PeerNetwork peers, NodeIdentity identity) implem
         ApiVersionsRequestData request = new ApiVersionsRequestData()
                 .setClientSoftwareName("chronik")
                 .setClientSoftwareVersion("node")
-                .setClusterId(identity.clusterId())
+                .setClusterId(identity.internalClusterId())
                 .setNodeId(identity.nodeId());
         short version = ApiKeys.API_VERSIONS.latestVersion(false);
         return peers.to(address, Purpose.PROBE)

@@ -1,6 +1,7 @@
 package io.chronik.server.quorum.directory;
 
 import io.chronik.server.quorum.NodeIdentity;
+import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressHistory;
 import java.io.IOException;
@@ -68,9 +69,9 @@ public final class MetadataDirectory {
         return found.map(NodeProperties::identity);
     }
 
-    /// The id of the directory's cluster, once [#identity], [#bootstrap] or [#join] has established it.
-    public synchronized Optional<String> clusterId() {
-        return Optional.ofNullable(properties).map(known -> known.identity().clusterId());
+    /// The [QuorumId] of the directory's cluster, once [#identity], [#bootstrap] or [#join] has established it.
+    public synchronized Optional<QuorumId> quorum() {
+        return Optional.ofNullable(properties).map(known -> known.identity().quorum());
     }
 
     /// The directory's id. A new directory generates and persists it here, because the bootstrapping node may write
@@ -98,9 +99,9 @@ public final class MetadataDirectory {
         return identity;
     }
 
-    /// Initializes a new directory as a member of the existing cluster `clusterId`.
-    public synchronized NodeIdentity join(int nodeId, String clusterId) {
-        NodeIdentity identity = new NodeIdentity(clusterId, nodeId, directoryId());
+    /// Initializes a new directory as a member of the existing cluster whose [QuorumId] has the text `quorumId`.
+    public synchronized NodeIdentity join(int nodeId, String quorumId) {
+        NodeIdentity identity = new NodeIdentity(QuorumId.parse(quorumId), nodeId, directoryId());
         initialize(NodeProperties.ofJoining(identity), () -> {});
         return identity;
     }
@@ -108,8 +109,13 @@ public final class MetadataDirectory {
     /// Moves the metadata log aside, for inspection, and takes a new directory id. The node then rejoins its
     /// cluster as a new one, so it cannot vote twice in an epoch.
     public synchronized NodeIdentity reset() {
+        return reset(known().identity().quorum());
+    }
+
+    /// The same, to join `quorum`.
+    public synchronized NodeIdentity reset(QuorumId quorum) {
         NodeIdentity old = known().identity();
-        NodeIdentity identity = new NodeIdentity(old.clusterId(), old.nodeId(), Uuid.randomUuid());
+        NodeIdentity identity = new NodeIdentity(quorum, old.nodeId(), Uuid.randomUuid());
         try {
             // In this order, so that after a crash in between, the old log belongs to a directory without a
             // vote.

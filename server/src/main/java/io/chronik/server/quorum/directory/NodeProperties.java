@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.quorum.NodeIdentity;
+import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.quorum.address.AddressHistory;
 import io.chronik.server.quorum.address.NodeAddress;
 import java.io.IOException;
@@ -37,17 +38,34 @@ import org.jspecify.annotations.Nullable;
 ///     internal.address=10.1.0.1:9093
 ///     former.addresses=1@10.0.0.1:9093,2@10.0.0.2:9093
 ///
-/// Version 1 supported only single nodes, so it implies `founded` and `was.voter`.
+/// Version 1 supported only single nodes, so it implies `founded` and `was.voter`. Version 3 is written only for a
+/// cluster that was recovered from a lost majority. It adds `quorum.id` ([QuorumId]) and, while that recovery is
+/// incomplete, `recovery.pending`.
 ///
 /// @param bootstrapped whether this directory bootstrapped the cluster instead of joining it (the key `founded`)
 /// @param wasVoter whether it has been a voter of the metadata quorum. If so, its votes count, and it never adds
 ///     itself as a voter again
 /// @param registeredEpoch the node's epoch at its last registration, or -1 before the first
 /// @param addresses see [AddressHistory]. Both keys are optional, and releases that do not know them ignore them
+/// @param pendingSurvivors the nodes of a recovery that has begun and not completed; otherwise empty
 public record NodeProperties(
-        NodeIdentity identity, boolean bootstrapped, boolean wasVoter, long registeredEpoch, AddressHistory addresses) {
+        NodeIdentity identity,
+        boolean bootstrapped,
+        boolean wasVoter,
+        long registeredEpoch,
+        AddressHistory addresses,
+        List<Integer> pendingSurvivors) {
     public static final String FILE_NAME = "node.properties";
-    private static final int NEWEST_VERSION = 2;
+
+    /// Without a pending recovery.
+    public NodeProperties(
+            NodeIdentity identity,
+            boolean bootstrapped,
+            boolean wasVoter,
+            long registeredEpoch,
+            AddressHistory addresses) {
+        this(identity, bootstrapped, wasVoter, registeredEpoch, addresses, List.of());
+    }
 
     static NodeProperties ofBootstrap(NodeIdentity identity) {
         return new NodeProperties(identity, true, true, -1, AddressHistory.UNKNOWN);
@@ -69,17 +87,46 @@ public record NodeProperties(
         return new NodeProperties(identity, bootstrapped, wasVoter, registeredEpoch, history);
     }
 
+    /// While `survivors` are being recovered as `quorum`.
+    public NodeProperties recovering(QuorumId quorum, List<Integer> survivors) {
+        return new NodeProperties(identityIn(quorum), bootstrapped, wasVoter, registeredEpoch, addresses, survivors);
+    }
+
+    /// After that recovery. The survivor that `votes` stands for the node that bootstrapped the cluster, and the others
+    /// become voters like nodes that have just joined.
+    public NodeProperties recovered(QuorumId quorum, boolean votes) {
+        return new NodeProperties(identityIn(quorum), votes, votes, -1, addresses);
+    }
+
+    private NodeIdentity identityIn(QuorumId quorum) {
+        return new NodeIdentity(quorum, identity.nodeId(), identity.directoryId());
+    }
+
+    /// Reads the file in `dataDir`, whichever node it belongs to. Empty if the directory is new.
+    ///
+    /// @throws UnusableDataDirectory if the file cannot be parsed
+    public static Optional<NodeProperties> readAny(Path dataDir) {
+        Path file = dataDir.resolve(FILE_NAME);
+        return Files.exists(file) ? Optional.of(parse(file, load(file))) : Optional.empty();
+    }
+
     /// Reads the file in `dataDir`. Empty if the directory is new.
     ///
-    /// @throws UnusableDataDirectory if it belongs to another node, or the file cannot be parsed
+    /// @throws UnusableDataDirectory if it belongs to another node, is fenced or half recovered, or the file cannot
+    ///     be parsed
     public static Optional<NodeProperties> read(Path dataDir, int nodeId) {
-        Path file = dataDir.resolve(FILE_NAME);
-        if (!Files.exists(file)) return Optional.empty();
-        NodeProperties found = parse(file, load(file));
+        NodeProperties found = readAny(dataDir).orElse(null);
+        if (found == null) return Optional.empty();
         int owner = found.identity().nodeId();
         if (owner != nodeId) {
             throw new UnusableDataDirectory("data directory " + dataDir + " belongs to node " + owner + ", not to node "
                     + nodeId + "; use --node-id " + owner + " or another --data-dir");
+        }
+        FenceMarker.check(dataDir);
+        if (!found.pendingSurvivors.isEmpty()) {
+            throw new UnusableDataDirectory("the recovery of data directory " + dataDir + " has not completed; run"
+                    + " `chronik cluster recover` again with the data directories of the nodes "
+                    + found.pendingSurvivors);
         }
         return Optional.of(found);
     }
@@ -95,15 +142,22 @@ public record NodeProperties(
     }
 
     /// Replaces the file atomically and durably.
-    void write(Path dataDir) throws IOException {
+    public void write(Path dataDir) throws IOException {
+        boolean isRecovered = identity.quorum().generation() > 0;
         String text = "# The identity of this data directory. Never edit or copy it.\n"
-                + "version=" + NEWEST_VERSION + "\n"
+                + "version=" + (isRecovered ? 3 : 2) + "\n"
                 + "cluster.id=" + identity.clusterId() + "\n"
                 + "node.id=" + identity.nodeId() + "\n"
                 + "directory.id=" + identity.directoryId() + "\n"
                 + "founded=" + bootstrapped + "\n"
                 + "was.voter=" + wasVoter + "\n"
                 + "registered.epoch=" + registeredEpoch + "\n";
+        if (isRecovered) text += "quorum.id=" + identity.quorum() + "\n";
+        if (!pendingSurvivors.isEmpty()) {
+            text += pendingSurvivors.stream()
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(",", "recovery.pending=", "\n"));
+        }
         if (addresses.own() != null) text += "internal.address=" + addresses.own() + "\n";
         if (!addresses.former().isEmpty()) {
             text += addresses.former().stream()
@@ -114,7 +168,7 @@ public record NodeProperties(
     }
 
     /// The same for any small file.
-    static void write(Path file, String text) throws IOException {
+    public static void write(Path file, String text) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(
                 temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
@@ -142,13 +196,19 @@ public record NodeProperties(
 
     private static NodeProperties parse(Path file, Properties properties) {
         String version = property(file, properties, "version");
-        if (!version.equals("1") && !version.equals("2")) {
+        if (!List.of("1", "2", "3").contains(version)) {
             throw new UnusableDataDirectory(file + " has version " + version
                     + ", which this version of Chronik does not know; start it with the newer Chronik that wrote it");
         }
         try {
+            String clusterId = property(file, properties, "cluster.id");
+            QuorumId quorum = version.equals("3")
+                    ? QuorumId.parse(property(file, properties, "quorum.id"))
+                    : QuorumId.original(clusterId);
+            if (!quorum.clusterId().equals(clusterId))
+                throw new IllegalArgumentException("quorum.id does not match cluster.id");
             NodeIdentity identity = new NodeIdentity(
-                    property(file, properties, "cluster.id"),
+                    quorum,
                     Integer.parseInt(property(file, properties, "node.id")),
                     Uuid.fromString(property(file, properties, "directory.id")));
             if (version.equals("1")) return ofBootstrap(identity);
@@ -157,7 +217,11 @@ public record NodeProperties(
                     flag(property(file, properties, "founded")),
                     flag(property(file, properties, "was.voter")),
                     Long.parseLong(property(file, properties, "registered.epoch")),
-                    addresses(properties));
+                    addresses(properties),
+                    Arrays.stream(properties.getProperty("recovery.pending", "").split(",", -1))
+                            .filter(id -> !id.isBlank())
+                            .map(Integer::valueOf)
+                            .toList());
         } catch (IllegalArgumentException e) {
             throw new UnusableDataDirectory(file + " is damaged: " + e.getMessage() + "; restore it from a backup", e);
         }

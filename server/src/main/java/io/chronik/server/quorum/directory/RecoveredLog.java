@@ -73,6 +73,15 @@ public record RecoveredLog(long endOffset, List<NodeAddress> otherVoters) {
     }
 
     private static List<NodeAddress> voters(RaftLog log, String listener) {
+        VoterSet voters = voterSet(log);
+        return voters.voterIds().stream()
+                .sorted()
+                .flatMap(id -> voters.voterNode(id, ListenerName.normalised(listener)).stream())
+                .map(voter -> new NodeAddress(voter.id(), new HostPort(voter.host(), voter.port())))
+                .toList();
+    }
+
+    static VoterSet voterSet(RaftLog log) {
         try (Metrics unused = new Metrics();
                 KafkaRaftMetrics none = new KafkaRaftMetrics(unused, "recovery")) {
             KRaftControlRecordStateMachine state = new KRaftControlRecordStateMachine(
@@ -84,16 +93,11 @@ public record RecoveredLog(long endOffset, List<NodeAddress> otherVoters) {
                     none,
                     ignored -> {});
             state.updateState();
-            VoterSet voters = state.lastVoterSet();
-            return voters.voterIds().stream()
-                    .sorted()
-                    .flatMap(id -> voters.voterNode(id, ListenerName.normalised(listener)).stream())
-                    .map(voter -> new NodeAddress(voter.id(), new HostPort(voter.host(), voter.port())))
-                    .toList();
+            return state.lastVoterSet();
         }
     }
 
-    private static void forEachCommand(RaftLog log, Consumer<Command> action) {
+    static void forEachCommand(RaftLog log, Consumer<Command> action) {
         long offset = log.startOffset();
         Optional<RawSnapshotReader> snapshot = log.latestSnapshot();
         if (snapshot.isPresent()) {

@@ -137,7 +137,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 new ChronikRaftClients.Self(
                         identity.nodeId(),
                         identity.directoryId(),
-                        identity.clusterId(),
+                        identity.internalClusterId(),
                         Endpoints.fromInetSocketAddresses(Map.of(listener, settings.address())),
                         bootstrap(settings)),
                 new RaftEntry.Serde(),
@@ -200,7 +200,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         } catch (InvalidRequestException refused) {
             return CompletableFuture.failedStage(refused);
         }
-        Optional<NodeAddress> announced = AddressAnnouncements.sender(request, identity.clusterId());
+        Optional<NodeAddress> announced = AddressAnnouncements.sender(request, identity.internalClusterId());
         if (announced.isPresent()) {
             addresses.onAnnounced(announced.get());
             return CompletableFuture.completedStage(AddressAnnouncements.response(addresses.self()));
@@ -242,7 +242,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 .log("the metadata leader's process has exited; starting an election");
         EndQuorumEpochRequestData resignation = RaftUtil.singletonEndQuorumEpochRequest(
                 log.topicPartition(),
-                identity.clusterId(),
+                identity.internalClusterId(),
                 gone.epoch(),
                 gone.nodeId(),
                 candidates.stream()
@@ -275,6 +275,13 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 .filter(contact -> !contact.address().equals(addresses.self().address()))
                 .toList();
         return Optional.of(new NoControllerDiagnosis(votes, addresses.isCopy(), relevant).text());
+    }
+
+    /// The addresses that this node has sent Raft requests to.
+    public List<HostPort> contacted() {
+        return transport.contacts().stream()
+                .map(NoControllerDiagnosis.Contact::address)
+                .toList();
     }
 
     /// The library's metrics (`kafka_server_raftmetrics_…`).

@@ -40,6 +40,11 @@ public record NoControllerDiagnosis(boolean votes, boolean copy, List<Contact> c
                             + " --cluster ID@HOST:PORT,... (controller.quorum.voters), or --join HOST:PORT for a node that is"
                             + " not in the list.");
         }
+        if (contacts.stream()
+                .anyMatch(contact -> isMissing(contact.outcome) || contact.outcome == Outcome.OTHER_DIRECTORY)) {
+            text.append(" If the disks of a majority are lost for good, see `chronik cluster recover`"
+                    + " (docs/operations/disaster-recovery.md).");
+        }
         return text.toString();
     }
 

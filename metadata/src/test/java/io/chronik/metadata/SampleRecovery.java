@@ -1,0 +1,17 @@
+package io.chronik.metadata;
+
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+
+/// One sample of each [RecoveryCommand].
+final class SampleRecovery {
+    private SampleRecovery() {}
+
+    static List<Command> all() {
+        return List.of(
+                new RecoveryCommand.RecordRecovery(1, 1_700_000_000_000L, List.of(2, 3)),
+                new RecoveryCommand.BeginRegrowth(new Uuid(5, 1), 3),
+                new RecoveryCommand.BeginRegrowth(new Uuid(5, 2), 2),
+                new RecoveryCommand.EndRegrowth(new Uuid(5, 2)));
+    }
+}

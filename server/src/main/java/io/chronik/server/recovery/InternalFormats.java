@@ -1,0 +1,42 @@
+package io.chronik.server.recovery;
+
+import io.chronik.metadata.controller.recovery.TransactionOutcomes;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+/// The record formats of the internal topics, which belong to the features. A method may throw a `RuntimeException` for
+/// a record that it cannot parse, and may consume its buffers.
+public record InternalFormats(Offsets offsets, Transactions transactions, SchemaIds schemaIds) {
+
+    /// `__consumer_offsets`
+    public interface Offsets {
+        record Key(String group, TopicPartition partition) {}
+
+        /// `topicId` is zero if it was not recorded.
+        record Commit(long offset, Uuid topicId) {}
+
+        /// Empty for a record that is not an offset commit.
+        Optional<Key> key(ByteBuffer key);
+
+        Commit commit(ByteBuffer value);
+
+        /// The same commit with another offset, and without a leader epoch.
+        ByteBuffer withOffset(ByteBuffer value, long offset);
+    }
+
+    /// `__transaction_state`
+    public interface Transactions {
+        TransactionOutcomes.CoordinatorState state(ByteBuffer key, ByteBuffer value);
+    }
+
+    /// The schema registry's topic.
+    public interface SchemaIds {
+        /// The records that make each context skip `count` ids, given the newest value of every key.
+        List<SimpleRecord> skip(Map<ByteBuffer, ByteBuffer> state, int count);
+    }
+}

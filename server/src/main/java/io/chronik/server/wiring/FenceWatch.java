@@ -1,0 +1,112 @@
+package io.chronik.server.wiring;
+
+import io.chronik.metadata.NodeImage;
+import io.chronik.server.config.ClusterConfig;
+import io.chronik.server.config.HostPort;
+import io.chronik.server.membership.PeerClusterQuery;
+import io.chronik.server.membership.RecoveryFence;
+import io.chronik.server.quorum.NodeIdentity;
+import io.chronik.server.quorum.address.AddressBook;
+import io.chronik.server.quorum.address.NodeAddress;
+import io.chronik.server.quorum.directory.FenceMarker;
+import io.chronik.server.quorum.directory.MetadataDirectory;
+import io.chronik.server.quorum.directory.PeerQuorumQuery;
+import io.chronik.server.quorum.directory.StaleDiskCheck;
+import io.chronik.server.quorum.directory.UnusableDataDirectory;
+import io.chronik.server.startup.RejoinNeeded;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.message.DescribeQuorumResponseData;
+
+/// Stops a node whose cluster was recovered without it, when it starts and while it runs ([RecoveryFence]).
+final class FenceWatch implements AutoCloseable {
+    private final NodeResources resources;
+    private final AddressBook addresses;
+    private final RecoveryFence fence;
+
+    FenceWatch(NodeResources resources, NodeIdentity identity, AddressBook addresses) {
+        this.resources = resources;
+        this.addresses = addresses;
+        this.fence = new RecoveryFence(
+                identity.quorum(),
+                new PeerClusterQuery(resources.peers().network()),
+                address -> addresses.mayContact(address)
+                        && !address.equals(addresses.self().address()));
+    }
+
+    /// Runs `staleDiskCheck`, and meanwhile asks the same voters and the configured nodes, so that a silent node delays
+    /// the start only once. A voter of another quorum has no say about this disk.
+    ///
+    /// @throws UnusableDataDirectory if the node must not start
+    NodeIdentity checkAtStart(Function<StaleDiskCheck.QuorumQuery, NodeIdentity> staleDiskCheck) {
+        PeerQuorumQuery query = new PeerQuorumQuery(resources.peers().network());
+        CompletableFuture<Void> configured = fence.askAll(configured());
+        NodeIdentity identity = staleDiskCheck.apply(voter -> fence.ask(voter)
+                .thenCompose(isOwn -> isOwn
+                        ? query.send(voter)
+                        : CompletableFuture.completedStage(new DescribeQuorumResponseData())));
+        configured.join();
+        if (fence.superseded().isDone()) throw onSuperseded(fence.superseded().join());
+        if (fence.rival().isPresent())
+            throw new UnusableDataDirectory(rivalry(fence.rival().get()));
+        return identity;
+    }
+
+    /// From now on asks the nodes that are missing. Fails [NodeResources#fenced] when this node must stop.
+    void watch(MetadataQuorum quorum, String listener) {
+        fence.watch(resources.lanes().lane("recovery fence"), () -> missing(quorum, listener));
+        var _ = fence.superseded()
+                .thenAcceptAsync(
+                        sighting -> resources.fenced().completeExceptionally(onSuperseded(sighting)),
+                        resources.lanes().workers());
+    }
+
+    private Collection<HostPort> missing(MetadataQuorum quorum, String listener) {
+        boolean isAlone = quorum.missingController().isPresent();
+        Set<HostPort> missing = new LinkedHashSet<>();
+        for (NodeImage node : quorum.image().current().nodes().values()) {
+            if (!isAlone && !node.fenced()) continue;
+            NodeAddress.registered(node, listener).flatMap(addresses::route).ifPresent(missing::add);
+        }
+        if (isAlone) {
+            missing.addAll(configured());
+            missing.addAll(quorum.contacted());
+        }
+        return missing;
+    }
+
+    private List<HostPort> configured() {
+        ClusterConfig cluster = resources.config().cluster();
+        Map<Integer, HostPort> listed = new TreeMap<>(cluster.initialVoters());
+        listed.remove(resources.config().nodeId());
+        return Stream.concat(listed.values().stream(), cluster.members().stream())
+                .toList();
+    }
+
+    /// A node that joined the dead cluster with an empty disk has nothing that could be merged, so it may follow.
+    private RuntimeException onSuperseded(RecoveryFence.Sighting sighting) {
+        MetadataDirectory directory = resources.directory();
+        boolean isEmpty = !directory.wasVoter()
+                && directory.registeredEpoch() < 0
+                && resources.store().stored().isEmpty();
+        if (isEmpty) return new RejoinNeeded(() -> directory.reset(sighting.quorum()));
+        return FenceMarker.write(resources.config().storage().directory(), sighting.address());
+    }
+
+    private static String rivalry(RecoveryFence.Sighting rival) {
+        return "this node and the node at " + rival.address() + " were recovered separately, so they are two clusters"
+                + " with one id; keep one, and start the other node with an empty data directory";
+    }
+
+    @Override
+    public void close() {
+        fence.stop();
+    }
+}
