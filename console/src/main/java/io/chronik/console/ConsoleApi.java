@@ -1,5 +1,6 @@
 package io.chronik.console;
 
+import io.chronik.console.api.BalancingRoutes;
 import io.chronik.console.api.ClusterRoutes;
 import io.chronik.console.api.GroupRoutes;
 import io.chronik.console.api.LinkRoutes;
@@ -31,6 +32,7 @@ final class ConsoleApi {
         return Stream.of(
                         new SessionRoutes(router, node, isReadOnly).routes(),
                         new ClusterRoutes(clients, node).routes(),
+                        new BalancingRoutes(clients).routes(),
                         new TopicRoutes(clients).routes(),
                         new RecordRoutes(
                                         clients,

@@ -13,7 +13,8 @@ import org.apache.kafka.common.config.ConfigResource;
 ///
 /// The simple name of each record is its name on disk (`CommandCodec`): renaming one is a change of format.
 public sealed interface Command
-        permits Command.AddNode,
+        permits BalancingCommand,
+                Command.AddNode,
                 Command.AddPartitions,
                 Command.AllocateProducerIds,
                 Command.AssignPartition,

@@ -35,6 +35,7 @@ final class CommandApplier {
             case Command.SetFeature(String name, short level) -> image.withFeature(name, level);
             case Command.AssignPartition assign -> assignPartition(image, assign);
             case Command.SetPartitionLeader elections -> setPartitionLeader(image, elections);
+            case BalancingCommand change -> image.with(image.balancing().apply(change));
             case Command.UpdateIsr update -> updateIsr(image, update);
             case RecoveryCommand change -> image.with(change.applyTo(image.recovery()));
             case LinkCommand change -> image.with(LinkCommandApplier.to(image.links(), change));

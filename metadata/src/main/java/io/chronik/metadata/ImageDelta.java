@@ -94,7 +94,7 @@ public record ImageDelta(
 
         private void note(Command command) {
             switch (command) {
-                case RecoveryCommand _ -> {}
+                case BalancingCommand _, RecoveryCommand _ -> {}
                 case Command.Noop _, Command.AllocateProducerIds _, Command.SetFeature _ -> {}
                 case SecurityCommand _ -> security = true;
                 case LinkCommand.SetMirror set -> allPartitions(set.mirror().topicId());

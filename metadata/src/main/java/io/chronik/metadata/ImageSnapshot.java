@@ -36,6 +36,7 @@ public final class ImageSnapshot {
         if (image.nextProducerId() > 0) {
             out.accept(new Command.AllocateProducerIds(NO_NODE, NO_NODE, image.nextProducerId()));
         }
+        image.balancing().snapshot(out);
         SecuritySnapshot.write(image.security(), out);
         LinkSnapshot.write(image.links(), out);
         RecoveryCommand.snapshot(image.recovery(), out);

@@ -38,6 +38,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// A release that adds a command, or a version of one, assigns it the next metadata version here.
     private static int requiredBy(Command command) {
         return switch (command) {
+            case BalancingCommand _ -> OPERATIONS;
             case SecurityCommand _ -> SECURITY;
             case RecoveryCommand _ -> OPERATIONS;
             case LinkCommand _ -> OPERATIONS;

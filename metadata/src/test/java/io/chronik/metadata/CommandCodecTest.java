@@ -59,7 +59,12 @@ class CommandCodecTest {
     @Test
     void everyKindOfCommandHasASample() {
         // Given
-        List<Class<?>> kinds = Stream.of(Command.class, SecurityCommand.class, LinkCommand.class, RecoveryCommand.class)
+        List<Class<?>> kinds = Stream.of(
+                        Command.class,
+                        SecurityCommand.class,
+                        LinkCommand.class,
+                        RecoveryCommand.class,
+                        BalancingCommand.class)
                 .flatMap(family -> Arrays.stream(family.getPermittedSubclasses()))
                 .toList();
 

@@ -17,7 +17,12 @@ final class SampleCommands {
     private SampleCommands() {}
 
     static List<Command> all() {
-        return Stream.of(ofTheCluster(), SampleSecurity.all(), SampleLinks.all(), SampleRecovery.all())
+        return Stream.of(
+                        ofTheCluster(),
+                        SampleSecurity.all(),
+                        SampleLinks.all(),
+                        SampleRecovery.all(),
+                        SampleBalancing.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A partition's state in the metadata log. `partitionEpoch` increases with every change, and `leaderEpoch` with
 /// every new leader or restart of the leader. `isr` is a subset of `replicas`. `uncleanEpoch` is the leader epoch
 /// of the last unclean election, or -1 if there was none. `link` names the link of a read-only mirror, and is
-/// otherwise null.
+/// otherwise null. `addingCount` of the replicas are being added by a reassignment.
 public record Assignment(
         List<Integer> replicas,
         List<Integer> isr,
@@ -14,7 +14,8 @@ public record Assignment(
         int leaderEpoch,
         int partitionEpoch,
         int uncleanEpoch,
-        @Nullable String link) {
+        @Nullable String link,
+        int addingCount) {
     public static final int NO_LEADER = -1;
 
     /// The state before any metadata has arrived.
@@ -25,7 +26,7 @@ public record Assignment(
         isr = List.copyOf(isr);
     }
 
-    /// Of a partition that is not a mirror.
+    /// Of a partition that is neither a mirror nor being reassigned.
     public Assignment(
             List<Integer> replicas,
             List<Integer> isr,
@@ -33,7 +34,7 @@ public record Assignment(
             int leaderEpoch,
             int partitionEpoch,
             int uncleanEpoch) {
-        this(replicas, isr, leader, leaderEpoch, partitionEpoch, uncleanEpoch, null);
+        this(replicas, isr, leader, leaderEpoch, partitionEpoch, uncleanEpoch, null, 0);
     }
 
     public boolean isMirror() {

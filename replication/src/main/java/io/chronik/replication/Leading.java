@@ -51,18 +51,16 @@ final class Leading implements ReplicaRole {
     /// The log end offset when this epoch started.
     private final long electedEnd;
 
+    private int minInSyncReplicas;
+
     Leading(ReplicaState replica, int minInSyncReplicas, long maxLagMs) {
         Assignment assignment = replica.assignment();
         this.replica = replica;
+        this.minInSyncReplicas = minInSyncReplicas;
         this.maxLagMs = maxLagMs;
         this.electedEnd = replica.log.view().endOffset();
         this.progress = new ReplicaProgress(
-                replica.self,
-                assignment.isr(),
-                required(minInSyncReplicas),
-                replica.highWatermark(),
-                electedEnd,
-                replica.lane.nowMs());
+                replica.self, assignment.isr(), required(), replica.highWatermark(), electedEnd, replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
         this.proposer = new IsrProposer(progress);
         this.mirror = new MirrorLeading(replica, this);
@@ -72,8 +70,11 @@ final class Leading implements ReplicaRole {
         return mirror;
     }
 
-    private int required(int minInSyncReplicas) {
-        return Math.min(minInSyncReplicas, replica.assignment().replicas().size());
+    /// Replicas that are still being added do not count, or raising the replication factor would reject producers
+    /// until the copies are complete.
+    private int required() {
+        Assignment assignment = replica.assignment();
+        return Math.min(minInSyncReplicas, assignment.replicas().size() - assignment.addingCount());
     }
 
     void begin() {
@@ -253,8 +254,9 @@ final class Leading implements ReplicaRole {
         replica.notifyListeners();
     }
 
-    void setMinInSync(int minInSyncReplicas) {
-        if (progress.setMinInSync(required(minInSyncReplicas))) onProgress();
+    void setMinInSync(int changed) {
+        minInSyncReplicas = changed;
+        if (progress.setMinInSync(required())) onProgress();
         advanceSelf();
     }
 
@@ -264,6 +266,7 @@ final class Leading implements ReplicaRole {
         proposer.onAssigned();
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
         if (progress.commit(assignment.isr(), assignment.partitionEpoch())) onProgress();
+        if (progress.minInSync() != required() && progress.setMinInSync(required())) onProgress();
         if (!progress.hasEnoughInSync()) allAcks.failAll(tooFewInSync());
         proposeIsr();
     }

@@ -30,6 +30,24 @@ class LeadingPartitionTest extends OneReplica {
     }
 
     @Test
+    void aReplicaThatIsBeingAddedIsRequiredOnlyOnceItHasJoined() {
+        // Given
+        Partition strict = open(LogSettings.defaults(), 2);
+        strict.assign(new Assignment(List.of(SELF, OTHER), List.of(SELF), SELF, 1, 1, -1, null, 1));
+
+        // When
+        strict.append(Batches.of(1_000, "a"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+        strict.assign(led(SELF, 1, 2, SELF, OTHER));
+        strict.assign(led(SELF, 1, 3, SELF));
+        strict.append(Batches.of(1_000, "b"), Acks.ALL, TIMEOUT_MS, answers::add);
+
+        // Then
+        assertThat(answers)
+                .containsExactly(new AppendOutcome.Committed(0, -1, 0), new AppendOutcome.NotEnoughReplicas(1, 2));
+    }
+
+    @Test
     void fetchesOfOtherEpochsAndOfOldProcessesDoNotCount() {
         // Given
         partition.assign(led(SELF, 5, 5, SELF, OTHER));

@@ -90,6 +90,7 @@ public final class Cluster {
         properties.put("controller.quorum.fetch.timeout.ms", "100");
         properties.put("auto.leader.rebalance.enable", Boolean.toString(faults.balancesLeaders()));
         properties.put("leader.imbalance.check.interval.seconds", "1");
+        properties.put("chronik.balancer.enable", "false"); // BalancingSimulation switches it on.
         return new ControllerSettings(1, 3, true, properties);
     }
 

@@ -1,5 +1,7 @@
 package io.chronik.cli.cluster;
 
+import io.chronik.cli.balancing.RebalanceCommand;
+import io.chronik.cli.balancing.ReplicateCommand;
 import io.chronik.cli.client.CommandGroup;
 import io.chronik.cli.upgrade.UpgradeCommand;
 import picocli.CommandLine.Command;
@@ -17,6 +19,12 @@ import picocli.CommandLine.Command;
         })
 public final class ClusterCommand extends CommandGroup {
     public ClusterCommand() {
-        super(new ClusterStatus(), new HealthCommand(), new UpgradeCommand(), new RecoverCommand());
+        super(
+                new ClusterStatus(),
+                new HealthCommand(),
+                new RebalanceCommand(),
+                new ReplicateCommand(),
+                new UpgradeCommand(),
+                new RecoverCommand());
     }
 }

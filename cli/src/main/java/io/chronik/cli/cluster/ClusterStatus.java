@@ -1,5 +1,6 @@
 package io.chronik.cli.cluster;
 
+import io.chronik.admin.balancing.ReplicationOffer;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.Quorum;
@@ -27,7 +28,8 @@ final class ClusterStatus extends ClientCommand {
             @Nullable Integer controller,
             List<Member> nodes,
             Optional<Quorum> quorum,
-            PartitionHealth partitions) {}
+            PartitionHealth partitions,
+            Optional<String> note) {}
 
     /// One node. `quorum` is its role in the metadata quorum. A fenced node is registered but not sending
     /// heartbeats.
@@ -55,7 +57,14 @@ final class ClusterStatus extends ClientCommand {
                         quorum.map(q -> q.roleOf(node.id())).orElse("-"),
                         controller != null && controller == node.id()))
                 .toList();
-        return new Status(members.clusterId(), controller, nodes, quorum, PartitionHealth.of(admin));
+        PartitionHealth partitions = PartitionHealth.of(admin);
+        return new Status(
+                members.clusterId(),
+                controller,
+                nodes,
+                quorum,
+                partitions,
+                ReplicationOffer.of(members, partitions).note());
     }
 
     private static void print(Status status, PrintWriter out) {
@@ -67,6 +76,7 @@ final class ClusterStatus extends ClientCommand {
         out.println("OFFLINE             " + counted(health.leaderless()));
         out.println("UNDER-MIN-ISR       " + counted(health.underMinInSync()));
         out.println("UNDER-REPLICATED    " + counted(health.underReplicated()));
+        status.note.ifPresent(note -> out.println("NOTE                " + note));
         out.println();
         Table table = new Table("ID", "HOST", "PORT", "RACK", "STATE", "QUORUM");
         status.nodes.forEach(node -> table.row(node.id, node.host, node.port, node.rack, node.state, node.quorum));

@@ -1,11 +1,14 @@
 package io.chronik.cli.cluster;
 
+import io.chronik.admin.balancing.ReplicationOffer;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
 import io.chronik.admin.cluster.NodeWarnings;
 import io.chronik.admin.cluster.PartitionHealth;
 import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.cli.client.ClientCommand;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,9 +40,12 @@ public final class HealthCommand extends ClientCommand {
     @Override
     protected int run(Admin admin) {
         ClusterNodes members = ClusterNodes.of(admin);
-        Health health = Health.of(members, PartitionHealth.of(admin), NodeWarnings.of(admin, members))
-                .withNotes(
-                        UpgradeProgress.of(admin, members).unfinished().stream().toList());
+        PartitionHealth partitions = PartitionHealth.of(admin);
+        List<String> notes = new ArrayList<>();
+        UpgradeProgress.of(admin, members).unfinished().ifPresent(notes::add);
+        ReplicationOffer.of(members, partitions).note().ifPresent(notes::add);
+        Health health =
+                Health.of(members, partitions, NodeWarnings.of(admin, members)).withNotes(notes);
         output.show(health, out -> {
             out.println(health.status());
             out.println("NODES               " + health.nodes());

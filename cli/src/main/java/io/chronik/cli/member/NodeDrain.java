@@ -5,6 +5,7 @@ import io.chronik.admin.cluster.DrainSetting;
 import io.chronik.admin.cluster.MovePlan;
 import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.cli.client.ClientCommand;
+import io.chronik.cli.client.WaitOptions;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;

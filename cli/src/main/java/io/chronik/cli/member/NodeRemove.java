@@ -7,6 +7,7 @@ import io.chronik.admin.cluster.MinIsr;
 import io.chronik.admin.cluster.MovePlan;
 import io.chronik.admin.cluster.NodeDrainer;
 import io.chronik.cli.client.ClientCommand;
+import io.chronik.cli.client.WaitOptions;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

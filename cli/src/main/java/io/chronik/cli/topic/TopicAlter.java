@@ -1,13 +1,20 @@
 package io.chronik.cli.topic;
 
 import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
 import io.chronik.admin.NotFound;
+import io.chronik.admin.balancing.BalancingRequest;
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.cli.balancing.MoveOptions;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -15,8 +22,11 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.NetworkException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -26,13 +36,14 @@ import picocli.CommandLine.Spec;
 /// `chronik topic alter`.
 @Command(
         name = "alter",
-        description = "Change topic settings, or add partitions.",
+        description = "Change topic settings, add partitions, or change the replication factor.",
         footer = {
             "",
             "Examples:",
             "  chronik topic alter orders -c retention.ms=86400000",
             "  chronik topic alter orders --delete-config retention.ms",
             "  chronik topic alter orders -p 12 --dry-run",
+            "  chronik topic alter orders --replication-factor 3",
         })
 final class TopicAlter extends ClientCommand {
     @Spec
@@ -65,14 +76,27 @@ final class TopicAlter extends ClientCommand {
             description = "Increase the partition count to this number. This changes which partition a key maps to.")
     private @Nullable Integer partitions;
 
+    @Option(
+            names = {"-r", "--replication-factor", "--replicas"},
+            paramLabel = "COUNT",
+            description = "Add or remove replicas until every partition has this many. The copies are throttled.")
+    private @Nullable Integer replicationFactor;
+
+    @Mixin
+    private final MoveOptions moves = new MoveOptions();
+
     @Option(names = "--dry-run", description = "Validate the request without changing anything.")
     private boolean dryRun;
 
     @Override
     protected void checkUsage() {
-        if (configs.isEmpty() && deletedConfigs.isEmpty() && partitions == null) {
+        if (configs.isEmpty() && deletedConfigs.isEmpty() && partitions == null && replicationFactor == null) {
             throw new ParameterException(
-                    spec.commandLine(), "nothing to change; pass -c KEY=VALUE, --delete-config KEY or -p COUNT");
+                    spec.commandLine(),
+                    "nothing to change; pass -c KEY=VALUE, --delete-config KEY, -p COUNT or -r COUNT");
+        }
+        if (replicationFactor == null && moves.throttle().isPresent()) {
+            throw new ParameterException(spec.commandLine(), "--throttle applies only to --replication-factor");
         }
     }
 
@@ -82,7 +106,10 @@ final class TopicAlter extends ClientCommand {
         ItemResults results = new ItemResults(admin, NotFound.Kind.topic);
         List<String> altered = alterConfigs(admin, topics, results);
         if (partitions != null) {
-            addPartitions(admin, altered, partitions, results);
+            altered = addPartitions(admin, altered, partitions, results);
+        }
+        if (replicationFactor != null) {
+            resize(altered, replicationFactor, results);
         }
         return results.show(output);
     }
@@ -98,23 +125,51 @@ final class TopicAlter extends ClientCommand {
         topics.forEach(topic -> request.put(resource(topic), changes));
         var responses = admin.incrementalAlterConfigs(request, new AlterConfigsOptions().validateOnly(dryRun))
                 .values();
-        List<String> altered = new ArrayList<>();
-        for (String topic : topics) {
-            if (partitions == null) {
-                results.await(topic, AdminResults.resultFor(resource(topic), responses), statusWhenOk());
-            } else if (results.succeeds(topic, AdminResults.resultFor(resource(topic), responses))) {
-                altered.add(topic);
-            }
-        }
-        return altered;
+        boolean isLast = partitions == null && replicationFactor == null;
+        return succeeded(topics, topic -> AdminResults.resultFor(resource(topic), responses), isLast, results);
     }
 
-    private void addPartitions(Admin admin, List<String> topics, int count, ItemResults results) {
+    private List<String> addPartitions(Admin admin, List<String> topics, int count, ItemResults results) {
         Map<String, NewPartitions> request = new LinkedHashMap<>();
         topics.forEach(topic -> request.put(topic, NewPartitions.increaseTo(count)));
         var responses = admin.createPartitions(request, new CreatePartitionsOptions().validateOnly(dryRun))
                 .values();
-        results.awaitAll(topics, responses, statusWhenOk());
+        return succeeded(topics, topic -> AdminResults.resultFor(topic, responses), replicationFactor == null, results);
+    }
+
+    /// A success is recorded only in the last step.
+    private List<String> succeeded(
+            List<String> topics, Function<String, Future<?>> responses, boolean isLast, ItemResults results) {
+        List<String> succeeded = new ArrayList<>();
+        for (String topic : topics) {
+            Future<?> response = responses.apply(topic);
+            if (isLast ? results.await(topic, response, statusWhenOk()) : results.succeeds(topic, response)) {
+                succeeded.add(topic);
+            }
+        }
+        return succeeded;
+    }
+
+    /// One request per topic, so that each has its own result.
+    private void resize(List<String> topics, int factor, ItemResults results) {
+        try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            List<String> accepted = succeeded(topics, topic -> requestResize(client, topic, factor), dryRun, results);
+            if (dryRun || accepted.isEmpty()) return;
+            var all = new BalancingRequest.Resize(accepted, factor, moves.throttle(), false);
+            String status = moves.awaitResize(client, output, all) ? "ok" : "moving";
+            accepted.forEach(topic -> results.await(topic, CompletableFuture.completedFuture(null), status));
+        }
+    }
+
+    private Future<?> requestResize(ExtensionClient client, String topic, int factor) {
+        var request = new BalancingRequest.Resize(List.of(topic), factor, moves.throttle(), dryRun);
+        try {
+            return CompletableFuture.completedFuture(client.send(BalancingRequest.EXTENSION, request));
+        } catch (Failure failure) {
+            if (!(failure.getCause() instanceof ApiException rejected) || rejected instanceof NetworkException)
+                throw failure;
+            return CompletableFuture.failedFuture(rejected);
+        }
     }
 
     private List<AlterConfigOp> changes() {

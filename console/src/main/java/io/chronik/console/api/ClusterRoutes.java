@@ -4,6 +4,7 @@ import static io.chronik.server.http.AccessLevel.READ;
 import static io.chronik.server.http.AccessLevel.WRITE;
 
 import io.chronik.admin.Failure;
+import io.chronik.admin.balancing.ReplicationOffer;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.DrainSetting;
 import io.chronik.admin.cluster.Health;
@@ -47,6 +48,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
             int nodes,
             int topics,
             int partitions,
+            int topicsToReplicate,
             @Nullable List<StatsSample> history,
             @Nullable String upgrade) {}
 
@@ -103,6 +105,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
                 nodes.nodes().size(),
                 partitions.topics(),
                 partitions.partitions(),
+                ReplicationOffer.of(nodes, partitions).topics().size(),
                 mayDescribe ? StatsSample.ofCluster(samples.values()) : null,
                 UpgradeProgress.of(admin, nodes).unfinished().orElse(null));
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.NodeClient;
+import io.chronik.admin.extension.Extension;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryTransport;
@@ -49,6 +50,11 @@ public final class ClientPool {
     /// Runs `work` with a connection for requests that Kafka's admin client cannot send.
     public <T> T withNodeClient(Call call, Function<NodeClient, T> work) {
         return clientsOf(call).withNodeClient(work);
+    }
+
+    /// Sends a request of one of Chronik's protocol extensions.
+    public <Q, A> A send(Call call, Extension<Q, A> extension, Q request) {
+        return clientsOf(call).send(extension, request);
     }
 
     public RegistryTransport registry(Call call) {

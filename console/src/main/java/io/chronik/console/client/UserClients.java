@@ -3,6 +3,8 @@ package io.chronik.console.client;
 import io.chronik.admin.Failure;
 import io.chronik.admin.NodeClient;
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
@@ -22,6 +24,7 @@ final class UserClients implements AutoCloseable {
     private final IdleConnections<NodeClient> nodeClients;
     private final IdleConnections<RegistryConnection> registries;
     private final IdleConnections<LinkClient> linkClients;
+    private final IdleConnections<ExtensionClient> extensions;
     private final SchemaCache schemas = new SchemaCache();
 
     UserClients(Map<String, Object> properties) {
@@ -29,6 +32,7 @@ final class UserClients implements AutoCloseable {
         this.nodeClients = new IdleConnections<>(() -> new NodeClient(properties), NodeClient::close);
         this.registries = new IdleConnections<>(() -> new RegistryConnection(properties), RegistryConnection::close);
         this.linkClients = new IdleConnections<>(() -> new LinkClient(properties), LinkClient::close);
+        this.extensions = new IdleConnections<>(() -> new ExtensionClient(properties), ExtensionClient::close);
     }
 
     Admin admin() {
@@ -41,6 +45,10 @@ final class UserClients implements AutoCloseable {
 
     <T> T withLinkClient(Function<LinkClient, T> work) {
         return linkClients.with(work);
+    }
+
+    <Q, A> A send(Extension<Q, A> extension, Q request) {
+        return extensions.with(client -> client.send(extension, request));
     }
 
     RegistryResponse sendToRegistry(RegistryRequest request) {
@@ -62,6 +70,7 @@ final class UserClients implements AutoCloseable {
         nodeClients.close();
         registries.close();
         linkClients.close();
+        extensions.close();
         admin.close(CLOSE_TIMEOUT);
     }
 }

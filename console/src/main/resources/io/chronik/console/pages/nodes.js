@@ -3,6 +3,7 @@ import { bytes, chronik, count } from "../format.js";
 import { Action, needs, Opener } from "../forms.js";
 import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
 import { tags, view } from "../view.js";
+import { Balancing } from "./balancing.js";
 
 const { h1 } = tags;
 const TONES = { active: "good", draining: "warn", fenced: "bad" };
@@ -54,6 +55,7 @@ const Nodes = view(({ query, session }) =>
         ],
       ]),
       query.do === "drain" && nodes.filter(({ id }) => String(id) === query.on).map(Drain),
+      nodes.length > 1 && Balancing({ query, session, may }),
     ]),
     Command(`${chronik("node list")}\n${chronik("node check", String(session.node))}`),
   ),

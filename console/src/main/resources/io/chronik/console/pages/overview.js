@@ -3,6 +3,7 @@ import { Chart } from "../chart.js";
 import { bytes, chronik, roughly, some, span as timeSpan } from "../format.js";
 import { Command, Loaded, Notice, Soft, Stack } from "../parts.js";
 import { tags, view } from "../view.js";
+import { ReplicationOffer } from "./balancing.js";
 import { GroupLink } from "./lag.js";
 
 const { code, div, h1, p, span, strong } = tags;
@@ -45,7 +46,7 @@ const Behind = (groups = []) =>
       Notice("warn", "Group ", GroupLink(group), ` is ${timeSpan(group.lagSeconds)} behind, and its lag is growing`),
     );
 
-const Overview = view(() => {
+const Overview = view(({ query, session }) => {
   const overview = useData("overview");
   const groups = useData("groups");
   return Stack(
@@ -53,6 +54,7 @@ const Overview = view(() => {
     Loaded(overview, (data) => [
       !overview.error && Health(data),
       data.upgrade && Upgrade(data.upgrade),
+      data.topicsToReplicate > 0 && ReplicationOffer(data.topicsToReplicate, query, session),
       Behind(groups.data?.groups),
       data.history &&
         data.topics === 0 &&

@@ -75,7 +75,7 @@ final class OneMirror {
     }
 
     Assignment assignment() {
-        return new Assignment(List.of(1), List.of(1), 1, leaderEpoch, leaderEpoch, -1, link);
+        return new Assignment(List.of(1), List.of(1), 1, leaderEpoch, leaderEpoch, -1, link, 0);
     }
 
     /// Kills the process, and leads again with nothing but the segment files and the start offset.

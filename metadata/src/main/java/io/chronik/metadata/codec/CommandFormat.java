@@ -1,5 +1,6 @@
 package io.chronik.metadata.codec;
 
+import io.chronik.metadata.BalancingCommand;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
 import io.chronik.metadata.LinkCommand;
@@ -72,6 +73,7 @@ final class CommandFormat {
                     topic.uuid("topicId", ofTopic.topicId());
                     topic.objects("partitions", ofTopic.partitions(), PartitionFormat::writeElection);
                 });
+            case BalancingCommand change -> BalancingFormat.write(out, change);
             case Command.UpdateIsr update -> {
                 out.uuid("topicId", update.topicId());
                 out.number("partition", update.partition());
@@ -116,6 +118,7 @@ final class CommandFormat {
                         in.uuid("topicId"), in.int32("partition"), PartitionFormat.read(in, version));
             case "SetPartitionLeader" ->
                 new Command.SetPartitionLeader(in.objects("topics", topic -> topicElections(topic, version)));
+            case "SetRebalance", "BeginResize", "EndResize" -> BalancingFormat.read(type, in);
             case "UpdateIsr" ->
                 new Command.UpdateIsr(
                         in.uuid("topicId"),

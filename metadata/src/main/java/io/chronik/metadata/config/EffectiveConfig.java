@@ -1,8 +1,6 @@
 package io.chronik.metadata.config;
 
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.PartitionImage;
-import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveSetting.Synonym;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -141,15 +139,8 @@ public final class EffectiveConfig {
         if (resource.type() != ConfigResource.Type.TOPIC) return false;
         if (!key.name().equals(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)) return false;
         return image.topic(resource.name())
-                .filter(topic -> replicationFactor(topic) >= REPLICAS_FOR_TWO_IN_SYNC)
+                .filter(topic -> topic.replicationFactor() >= REPLICAS_FOR_TWO_IN_SYNC)
                 .isPresent();
-    }
-
-    /// The replication factor that the topic was created with, or last reassigned to.
-    private static int replicationFactor(TopicImage topic) {
-        if (topic.partitions().isEmpty()) return 0;
-        PartitionImage first = topic.partitions().getFirst();
-        return first.replicas().size() - first.removing().size();
     }
 
     private EffectiveSetting nodeSetting(ConfigKey key) {

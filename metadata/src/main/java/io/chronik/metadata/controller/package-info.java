@@ -7,6 +7,7 @@
 /// - `topics`: creating and deleting topics, and placing replicas.
 /// - `partitions`: leader elections, ISR changes and reassignments.
 /// - `nodes`: registration, fencing, decommissioning and feature levels.
+/// - `balancing`: spreading replicas and leaders over the nodes, and changing replication factors.
 /// - `configs`: config changes.
 /// - `security`: ACLs, SCRAM users, quotas and delegation tokens.
 @NullMarked

@@ -4,7 +4,9 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.server.quota.MutationQuotas;
+import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -54,7 +56,16 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
 
     /// The inputs of a decision. `newest` includes all earlier decisions, committed or not.
     public record Context(
-            ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {}
+            ClusterImage newest,
+            ControllerSettings settings,
+            ConfigCatalog catalog,
+            MutationQuotas limits,
+            Map<Integer, DiskReport> disks) {
+        /// Before any node has reported its disk.
+        public Context(ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {
+            this(newest, settings, catalog, limits, Map.of());
+        }
+    }
 
     @FunctionalInterface
     public interface Response<A> {

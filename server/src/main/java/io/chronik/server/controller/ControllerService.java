@@ -6,6 +6,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.server.controller.ControllerRequest.Context;
 import io.chronik.server.controller.DecisionQueue.Origin;
 import io.chronik.server.quorum.AppliedImage;
@@ -16,8 +17,10 @@ import io.chronik.server.quorum.host.RaftHost;
 import io.chronik.server.quota.MutationQuotas;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -65,11 +68,19 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final ControllerTimeouts timeouts;
     private final MutationQuotas limits;
     private final DecisionQueue decisions;
+
+    /// By node id, from the heartbeats of this term.
+    private final Map<Integer, DiskReport> disks = new ConcurrentHashMap<>();
+
     private Role role = new Role.Starting(new ArrayList<>());
     /// The last known controller.
     private int lastController = NO_LEADER;
     private volatile NodeProbe probe = NodeProbe.NONE;
     private volatile int controllerId = NO_LEADER;
+
+    /// The latest epoch in which this node was the controller.
+    private volatile int leadingEpoch = -1;
+
     private final List<Runnable> controllerChanges = new CopyOnWriteArrayList<>();
 
     private sealed interface Role {
@@ -131,6 +142,11 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         controllerChanges.add(told);
     }
 
+    /// What the nodes have last reported about their disks, if this node is the controller. Thread-safe.
+    public Map<Integer, DiskReport> diskReports() {
+        return Map.copyOf(disks);
+    }
+
     @Override
     public ClusterImage image() {
         return image.current();
@@ -158,7 +174,8 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             case ControllerRequest.Work.Decide<Q, A>(var decider) ->
                 decide(
                         originOf(spec),
-                        newest -> decider.decide(request, new Context(newest, settings, catalog, limits)));
+                        newest ->
+                                decider.decide(request, new Context(newest, settings, catalog, limits, diskReports())));
             case ControllerRequest.Work.ForwardToQuorum<Q, A>(var completed) ->
                 forwardToQuorum(
                         spec.api(), VoterRequests.withInternalId(completed.apply(request, image.current()), identity));
@@ -195,7 +212,11 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// Handles a heartbeat that arrived on `connection`. It responds immediately, unless the node's state changes.
     public CompletableFuture<BrokerHeartbeatResponseData> brokerHeartbeat(
             BrokerHeartbeatRequestData request, long connection) {
-        return asController(leading -> leading.nodes().heartbeat(request, connection));
+        return asController(leading -> {
+            var response = leading.nodes().heartbeat(request, connection);
+            DiskReportField.read(request).ifPresent(report -> disks.put(request.brokerId(), report));
+            return response;
+        });
     }
 
     /// A connection that carried heartbeats of the node has closed.
@@ -221,6 +242,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             if (leaderId == identity.nodeId() && leading.epoch() == epoch) return;
             leading.nodes().end();
             leading.tasks().end();
+            disks.clear();
         }
         controllerId = leaderId;
         if (leaderId == identity.nodeId()) lead(epoch, committed);
@@ -230,12 +252,14 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     }
 
     private void lead(int epoch, ClusterImage committed) {
+        leadingEpoch = epoch;
         Term term = new Term(epoch);
         NodeSupervision nodes = new NodeSupervision(lane, identity.nodeId(), term, settings, catalog, timeouts);
         ControllerTasks.Voters voters =
                 ControllerTasks.Voters.of(raft, identity.internalClusterId(), settings.brokerProperties());
-        ControllerTasks tasks =
-                new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, timeouts.balanceMs(), voters);
+        BalancerTask balancer = new BalancerTask(lane, term::decideOffLane, this::diskReports, settings, catalog);
+        ControllerTasks tasks = new ControllerTasks(
+                lane, term, nodes.liveness(), settings, catalog, timeouts.balanceMs(), voters, balancer);
         role = new Role.Leading(
                 epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, tasks);
         nodes.begin(lastController, timeouts.fetchTimeoutMs(), probe);
@@ -254,6 +278,14 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         public <R> CompletableFuture<R> decide(Function<ClusterImage, Decision<R>> decision) {
             return ControllerService.this.decide(newest -> {
                 if (!(role instanceof Role.Leading leading) || leading.epoch() != epoch) throw notController();
+                return decision.apply(newest);
+            });
+        }
+
+        /// For a decision that may take long.
+        CompletableFuture<Boolean> decideOffLane(Function<ClusterImage, Decision<Boolean>> decision) {
+            return ControllerService.this.decide(Origin.CLIENT, newest -> {
+                if (leadingEpoch != epoch) throw notController();
                 return decision.apply(newest);
             });
         }

@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The controller's periodic tasks for one term. They move replicas off draining nodes, grow internal topics,
-/// restore preferred leaders, add voters, remove expired delegation tokens, and record each node's metadata index.
-/// Runs on the controller's lane.
+/// The controller's periodic tasks for one term. They move replicas off draining nodes, wake the balancer, grow
+/// internal topics, restore preferred leaders, add voters, remove expired delegation tokens, and record each node's
+/// metadata index. Runs on the controller's lane.
 final class ControllerTasks {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerTasks.class);
     private static final long DRAIN_MS = 1_000;
@@ -51,6 +51,7 @@ final class ControllerTasks {
     private final Lane lane;
     private final NodeSupervision.Decisions decisions;
     private final Voters voters;
+    private final BalancerTask balancer;
     private final List<Task> tasks = new ArrayList<>();
     private boolean ended;
 
@@ -79,12 +80,14 @@ final class ControllerTasks {
             ControllerSettings settings,
             ConfigCatalog catalog,
             long balanceMs,
-            Voters voters) {
+            Voters voters,
+            BalancerTask balancer) {
+        this.balancer = balancer;
         this.voters = voters;
         this.lane = lane;
         this.decisions = decisions;
         PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
-        tasks.add(new Task(DRAIN_MS, newest -> DrainPlan.next(newest, MAX_MOVES)));
+        tasks.add(new Task(DRAIN_MS, this::moveReplicas));
         tasks.add(new Task(
                 REGROWTH_MS,
                 newest -> newest.recovery().generation() == 0 ? List.of() : Regrowth.next(newest, MAX_REGROWING)));
@@ -96,6 +99,11 @@ final class ControllerTasks {
         tasks.add(
                 new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, System.currentTimeMillis())));
         if (balanceMs > 0) tasks.add(new Task(balanceMs, newest -> balance.next(newest, MAX_ELECTIONS)));
+    }
+
+    private List<Command> moveReplicas(ClusterImage newest) {
+        balancer.check(newest);
+        return DrainPlan.next(newest, MAX_MOVES);
     }
 
     private static long tokenSweepMs(ControllerSettings settings) {
@@ -117,6 +125,7 @@ final class ControllerTasks {
 
     void end() {
         ended = true;
+        balancer.end();
     }
 
     /// The next run is scheduled when this one has completed, so a controller that cannot commit does not pile up

@@ -11,6 +11,7 @@ import io.chronik.server.peer.PeerNetwork.Purpose;
 import io.chronik.server.quorum.MetadataLog;
 import io.chronik.server.quorum.MetadataLog.Leader;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.errors.InconsistentClusterIdException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
 import org.apache.kafka.common.requests.BrokerRegistrationResponse;
@@ -78,6 +80,7 @@ public final class ControllerSession {
     private final Set<Integer> watched = new HashSet<>();
 
     private State state = State.REGISTERING;
+    private List<RawTaggedField> attached = List.of();
     private volatile long epoch = NO_EPOCH;
     private boolean replicasOpen;
     private boolean leaving;
@@ -154,6 +157,12 @@ public final class ControllerSession {
         return mayShutDown;
     }
 
+    /// Sends `field` with the next heartbeat, in place of one that is still waiting. It is not sent again if it is
+    /// lost.
+    public void attach(RawTaggedField field) {
+        lane.execute(() -> attached = List.of(field));
+    }
+
     /// No more heartbeats.
     public void stop() {
         lane.execute(() -> {
@@ -204,7 +213,14 @@ public final class ControllerSession {
     private AbstractRequest.Builder<? extends AbstractRequest> request() {
         return state == State.REGISTERING
                 ? SessionRequests.registration(node)
-                : SessionRequests.heartbeat(node.nodeId(), epoch, log.appliedIndex(), !ready(), leaving);
+                : SessionRequests.heartbeat(
+                        node.nodeId(), epoch, log.appliedIndex(), !ready(), leaving, takeAttached());
+    }
+
+    private List<RawTaggedField> takeAttached() {
+        List<RawTaggedField> taken = attached;
+        attached = List.of();
+        return taken;
     }
 
     private boolean ready() {

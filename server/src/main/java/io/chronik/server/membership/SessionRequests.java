@@ -10,6 +10,7 @@ import org.apache.kafka.common.message.BrokerRegistrationRequestData.Feature;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData.FeatureCollection;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData.Listener;
 import org.apache.kafka.common.message.BrokerRegistrationRequestData.ListenerCollection;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.requests.BrokerHeartbeatRequest;
 import org.apache.kafka.common.requests.BrokerRegistrationRequest;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
@@ -50,8 +51,15 @@ final class SessionRequests {
     }
 
     static BrokerHeartbeatRequest.Builder heartbeat(
-            int nodeId, long epoch, long metadataIndex, boolean wantFence, boolean wantShutDown) {
-        return new BrokerHeartbeatRequest.Builder(new BrokerHeartbeatRequestData()
+            int nodeId,
+            long epoch,
+            long metadataIndex,
+            boolean wantFence,
+            boolean wantShutDown,
+            List<RawTaggedField> fields) {
+        BrokerHeartbeatRequestData heartbeat = new BrokerHeartbeatRequestData();
+        heartbeat.unknownTaggedFields().addAll(fields);
+        return new BrokerHeartbeatRequest.Builder(heartbeat
                 .setBrokerId(nodeId)
                 .setBrokerEpoch(epoch)
                 .setCurrentMetadataOffset(metadataIndex)

@@ -1,5 +1,6 @@
 package io.chronik.server.metrics;
 
+import io.chronik.metadata.BalancingImage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,10 @@ import java.util.stream.Collectors;
 public interface MetricsSource {
     /// Empty before the node knows its cluster, and while it leaves it.
     Optional<State> state();
+
+    default BalancingImage balancing() {
+        return BalancingImage.EMPTY;
+    }
 
     /// @param topics the topics that this node reports; exactly one node reports each topic
     /// @param partitions the partitions with a replica on this node

@@ -171,6 +171,7 @@ public final class NodeMetrics {
         Optional<State> state = source.state();
         state.ifPresent(now -> ClusterMetrics.collect(families, now));
         state.ifPresent(now -> BlockedReadMetrics.collect(families, now));
+        if (state.isPresent()) BalancingMetrics.collect(families, source.balancing());
         Optional<Set<String>> known = state.map(State::topicsHere);
         known.ifPresent(topics::expect);
         // While it is unknown which topics this node has, all series are kept.

@@ -141,6 +141,10 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                             image -> assign(image, delta.partitionsOf(topic), steps),
                             () -> delta.before().topic(topic).ifPresent(gone -> delete(gone, steps)));
         }
+        for (Uuid topic : delta.topics()) {
+            // The default of min.insync.replicas depends on the replication factor.
+            if (isResized(topic, delta)) steps.configured.add(topic);
+        }
         for (ConfigResource resource : delta.configs()) {
             if (resource.type() == ConfigResource.Type.TOPIC) {
                 delta.after().topic(resource.name()).ifPresent(topic -> steps.configured.add(topic.id()));
@@ -155,6 +159,11 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     /// Runs `step` on the workers after all earlier steps.
     private synchronized void enqueue(Supplier<CompletableFuture<Void>> step) {
         settled = settled.thenComposeAsync(_ -> step.get(), workers);
+    }
+
+    private static boolean isResized(Uuid topic, ImageDelta delta) {
+        Optional<Integer> before = delta.before().topic(topic).map(TopicImage::replicationFactor);
+        return before.isPresent() && !before.equals(delta.after().topic(topic).map(TopicImage::replicationFactor));
     }
 
     /// The disk work that one image requires.

@@ -25,7 +25,8 @@ final class RoleAssigner {
                 state.leaderEpoch(),
                 state.partitionEpoch(),
                 state.uncleanEpoch(),
-                links.linkOf(partition.id().topicId()).orElse(null));
+                links.linkOf(partition.id().topicId()).orElse(null),
+                state.adding().size());
         partition.lane().execute(() -> {
             int epochBefore = partition.view().leaderEpoch();
             partition.assign(assignment);

@@ -61,8 +61,14 @@ final class ReadyFetches {
         if (!queued.add(fetch)) return;
         news.remove(fetch);
         if (!catchesUp) inSync.add(fetch);
-        else if (throttle.holds(fetch.watched.key(), nowMs)) held.add(fetch);
+        else if (isHeld(fetch, nowMs)) held.add(fetch);
         else catchingUp.add(fetch);
+    }
+
+    private boolean isHeld(PartitionFetch fetch, long nowMs) {
+        ReplicaKey key = fetch.watched.key();
+        long logBytes = fetch.watched.partition().view().log().sizeBytes();
+        return throttle.moves().holds(key, fetch.position.replica(), logBytes, nowMs) || throttle.holds(key, nowMs);
     }
 
     boolean hasHeld() {
@@ -124,7 +130,7 @@ final class ReadyFetches {
             while (!ready.isEmpty() && (bytes < endBytes || bytes == 0)) {
                 PartitionFetch fetch = ready.peek();
                 ReplicaKey key = fetch.watched.key();
-                if (throttled && throttle.holds(key, nowMs)) {
+                if (throttled && isHeld(fetch, nowMs)) {
                     held.add(ready.remove());
                     continue;
                 }
@@ -134,7 +140,10 @@ final class ReadyFetches {
                     boolean noRoom = size == 0 && bytes > 0 && omitsRecords(data, fetch);
                     if (noRoom) return;
                     bytes += size;
-                    if (throttled) throttle.onCopied(key, size, nowMs);
+                    if (throttled) {
+                        throttle.onCopied(key, size, nowMs);
+                        throttle.moves().onCopied(key, fetch.position.replica(), size, nowMs);
+                    }
                     complete(fetch, data);
                 }
                 ready.remove();

@@ -20,6 +20,7 @@ public final class ReplicationThrottle {
 
     private volatile long bytesPerSecond = UNLIMITED;
     private final LongConsumer meter;
+    private final MoveThrottle moves;
     private @Nullable ByteRateLimiter allowance;
 
     /// The throttled partitions of one topic.
@@ -32,6 +33,12 @@ public final class ReplicationThrottle {
     /// `meter` counts the bytes to which the limit was applied.
     public ReplicationThrottle(LongConsumer meter) {
         this.meter = meter;
+        this.moves = new MoveThrottle(meter);
+    }
+
+    /// The balancer's own limit, which a leader applies in addition.
+    MoveThrottle moves() {
+        return moves;
     }
 
     void list(Map<Uuid, Partitions> topics) {
@@ -69,7 +76,7 @@ public final class ReplicationThrottle {
     /// How long throttled fetches should wait before they check again.
     synchronized long pauseMs(long nowMs) {
         ByteRateLimiter own = allowance(nowMs);
-        return Math.clamp(own.usedUpForMs(nowMs), 1, RECHECK_MS);
+        return Math.clamp(Math.max(own.usedUpForMs(nowMs), moves.pauseMs(nowMs)), 1, RECHECK_MS);
     }
 
     private synchronized boolean isUsedUp(long nowMs) {

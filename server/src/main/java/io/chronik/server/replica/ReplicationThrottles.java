@@ -2,10 +2,13 @@ package io.chronik.server.replica;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.ListValue;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.server.quorum.ImageListener;
 import io.chronik.server.replica.ReplicationThrottle.Partitions;
 import java.util.HashMap;
@@ -18,7 +21,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// Keeps this node's leader and follower throttles in line with the node configs `*.replication.throttled.rate` and
-/// the topic configs `*.replication.throttled.replicas`. Runs on the thread that publishes metadata images.
+/// the topic configs `*.replication.throttled.replicas`. The leader's throttle also gets the balancer's moves.
+/// Runs on the thread that publishes metadata images.
 public final class ReplicationThrottles implements ImageListener {
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
 
@@ -47,9 +51,29 @@ public final class ReplicationThrottles implements ImageListener {
 
     @Override
     public void onImage(ImageDelta delta) {
+        if (delta.before().balancing().isActive() || delta.after().balancing().isActive()) limitMoves(delta.after());
         if (delta.configs().isEmpty() && !delta.everything()) return;
         leader.onImage(delta);
         follower.onImage(delta);
+    }
+
+    /// The balancer's rate is for the whole cluster, so a leader gets the share of the copies that it serves.
+    private void limitMoves(ClusterImage image) {
+        Set<MoveThrottle.Copy> served = new HashSet<>();
+        int copyCount = 0;
+        for (Rebalance.Move move : image.balancing().rebalance().moves()) {
+            PartitionImage state = move.key().in(image).orElse(null);
+            if (state == null) continue;
+            ReplicaKey key = new ReplicaKey(move.key().topicId(), move.key().partition());
+            for (int replica : move.added()) {
+                if (!state.adding().contains(replica) || state.isr().contains(replica)) continue;
+                copyCount++;
+                if (state.leader() == nodeId) served.add(new MoveThrottle.Copy(key, replica));
+            }
+        }
+        long rate = BalancerSettings.of(image, new EffectiveConfig(CATALOG, image, nodeId, staticNode))
+                .throttleBytesPerSecond();
+        leader.throttle.moves().limit(served, Math.max(1, rate / Math.max(1, copyCount) * served.size()));
     }
 
     private final class Side {

@@ -2,6 +2,7 @@ package io.chronik.server.wiring;
 
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
+import io.chronik.server.balancing.Balancing;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.Coordinators;
@@ -38,6 +39,11 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 .add(() -> metadata.controllerId() == cluster.nodeId()
                         ? RecoveryStatus.findings(metadata.image())
                         : List.of());
+        Balancing.install(
+                cluster,
+                joined.quorum().controller(),
+                joined.membership().member().session(),
+                resources.store());
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 

@@ -1,6 +1,7 @@
 package io.chronik.server.wiring;
 
 import io.chronik.log.producer.LastStableOffset;
+import io.chronik.metadata.BalancingImage;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
@@ -45,6 +46,12 @@ final class NodeMetricsSource implements MetricsSource {
     @Override
     public Optional<State> state() {
         return Optional.ofNullable(node).map(this::state);
+    }
+
+    @Override
+    public BalancingImage balancing() {
+        JoinedNode now = node;
+        return now == null ? BalancingImage.EMPTY : now.metadata().image().balancing();
     }
 
     private State state(JoinedNode now) {

@@ -6,6 +6,7 @@ import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.configs.ConfigMessages.ResourceChanges;
 import io.chronik.metadata.memory.MemoryLimits;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ public final class AlterConfigs {
             Set<String> removed = new HashSet<>();
             if (wanted.replaceAll()) removed.addAll(alteration.current(resource).keySet());
             removed.remove(MemoryLimits.NODE_HEAP);
+            removed.remove(BalancerSettings.ENABLE); // A tool that does not know it must not switch moves on.
             for (ConfigChange change : wanted.changes()) {
                 String value = Objects.requireNonNullElse(change.value(), "");
                 switch (change.operation()) {

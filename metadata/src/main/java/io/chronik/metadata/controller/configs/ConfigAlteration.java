@@ -3,10 +3,12 @@ package io.chronik.metadata.controller.configs;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.partitions.PartitionElections;
 import io.chronik.metadata.controller.partitions.UncleanElection;
 import io.chronik.metadata.link.MirrorRules;
@@ -134,6 +136,10 @@ public final class ConfigAlteration {
         if (ofNode && name.equals(MemoryLimits.NODE_HEAP) && MemoryLimits.isHeap(value)) return;
         Optional<String> problem = ConfigValueCheck.problem(catalog, resource.type(), name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
+        if (BalancerSettings.NAMES.contains(name) && MetadataVersions.finalized(image) < MetadataVersions.OPERATIONS) {
+            throw new InvalidConfigurationException(
+                    MetadataVersions.notFinalized(image, MetadataVersions.OPERATIONS, "The setting " + name));
+        }
     }
 
     private void checkChangeable(ConfigResource resource, SortedMap<String, String> set, List<String> removed) {

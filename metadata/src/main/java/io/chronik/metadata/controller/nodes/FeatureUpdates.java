@@ -5,6 +5,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.balancing.BalancingTriggers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,9 @@ public final class FeatureUpdates {
                             .setErrorMessage(error.message()));
             if (error.isSuccess() && update.maxVersionLevel() != level(image, update.feature())) {
                 commands.add(new Command.SetFeature(update.feature(), update.maxVersionLevel()));
+                if (update.feature().equals(MetadataVersions.FEATURE)) {
+                    commands.addAll(BalancingTriggers.onUpgrade(image, update.maxVersionLevel()));
+                }
             }
         }
         if (first.isFailure()) {

@@ -10,6 +10,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.balancing.BalancingTriggers;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.metadata.controller.partitions.PartitionElections;
 import io.chronik.metadata.controller.partitions.UncleanElection;
@@ -115,6 +116,7 @@ public final class NodeLifecycle {
                 lostData ? PartitionElections::onNewDisk : (elections, nodeId) -> elections.onRegistered(nodeId, heard);
         List<Command> commands = new ArrayList<>(initialMetadataVersion(process));
         commands.addAll(withElections(new Command.AddNode(node), rule, process.nodeId()));
+        commands.addAll(BalancingTriggers.onRegistration(image, process.nodeId()));
         return new Decision<>(commands, new Registered(epoch, lostData));
     }
 

@@ -117,12 +117,22 @@ public final class AlterReassignments {
         }
     }
 
+    /// The state with which the controller begins a reassignment of its own. Empty if nothing changes, or if the
+    /// partition has no eligible leader at the moment.
+    public static Optional<PartitionImage> begin(ClusterImage image, PartitionImage state, List<Integer> target) {
+        try {
+            return moved(state, target, new PartitionElections(image, _ -> false)::mayLead);
+        } catch (InvalidReplicaAssignmentException leaderless) {
+            return Optional.empty();
+        }
+    }
+
     /// The partition's state while it is reassigned to `target`, or its final state if that is possible
     /// immediately. Empty if nothing changes. Replicas that were being added and are not in `target` are dropped at
     /// once.
     ///
     /// @throws InvalidReplicaAssignmentException if no replica could lead it meanwhile
-    static Optional<PartitionImage> moved(PartitionImage state, List<Integer> target, IntPredicate mayLead) {
+    private static Optional<PartitionImage> moved(PartitionImage state, List<Integer> target, IntPredicate mayLead) {
         List<Integer> original = Reassignments.original(state);
         List<Integer> removing = Reassignments.without(original, target);
         List<Integer> adding = Reassignments.without(target, original);

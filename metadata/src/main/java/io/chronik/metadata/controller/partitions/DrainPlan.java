@@ -8,20 +8,16 @@ import io.chronik.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
-import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 
 /// Drains a node by reassigning a few of its partitions at a time. Each replica goes to the node with the fewest
 /// replicas, preferably in a rack that has no replica of that partition.
 public final class DrainPlan {
     private final ClusterImage image;
-    private final IntPredicate mayLead;
     private final ReplicaTargets targets;
 
     private DrainPlan(ClusterImage image) {
         this.image = image;
         this.targets = new ReplicaTargets(image);
-        this.mayLead = new PartitionElections(image, _ -> false)::mayLead;
     }
 
     /// The reassignments to start now, so that at most `maxMoves` partitions move off `nodeId` at a time.
@@ -75,16 +71,7 @@ public final class DrainPlan {
             List<Integer> replicas = state.replicas().stream()
                     .map(replica -> replica == from ? to : replica)
                     .toList();
-            return begun(state, replicas);
+            return AlterReassignments.begin(image, state, replicas);
         });
-    }
-
-    /// A partition without an eligible leader is skipped for now.
-    private Optional<PartitionImage> begun(PartitionImage state, List<Integer> replicas) {
-        try {
-            return AlterReassignments.moved(state, replicas, mayLead);
-        } catch (InvalidReplicaAssignmentException leaderless) {
-            return Optional.empty();
-        }
     }
 }

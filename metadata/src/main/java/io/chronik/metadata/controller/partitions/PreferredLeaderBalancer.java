@@ -4,6 +4,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,23 @@ public final class PreferredLeaderBalancer {
 
     /// The partition epochs at the previous check, of the partitions that were not led by their preferred replica.
     private Map<Imbalance, Integer> seen = new HashMap<>();
+
+    /// At most `max` elections of preferred leaders in `topics`, without waiting for a second check.
+    public static List<Command> electNow(ClusterImage image, Collection<TopicImage> topics, int max) {
+        PartitionElections elections = new PartitionElections(image, _ -> false);
+        ElectionBatches batches = new ElectionBatches();
+        int elected = 0;
+        for (TopicImage topic : topics) {
+            int partition = 0;
+            for (PartitionImage state : topic.partitions()) {
+                int index = partition++;
+                if (elected == max || !elections.imbalanced(state)) continue;
+                batches.add(topic.id(), PartitionElections.preferred(index, state));
+                elected++;
+            }
+        }
+        return batches.commands();
+    }
 
     /// Checks all partitions, and returns at most `max` elections.
     public List<Command> next(ClusterImage image, int max) {

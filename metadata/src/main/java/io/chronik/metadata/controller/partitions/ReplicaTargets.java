@@ -2,51 +2,53 @@ package io.chronik.metadata.controller.partitions;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
-import java.util.ArrayList;
+import io.chronik.metadata.PartitionImage;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// Chooses the node for an additional replica: preferably in a rack without a replica of that partition, and there
-/// the node with the fewest replicas, counting earlier choices.
-final class ReplicaTargets {
+/// Chooses the nodes that gain or lose a replica, so that partitions span as many racks as possible and the nodes'
+/// replica counts stay close. Each choice takes the earlier ones into account.
+public final class ReplicaTargets {
     private final ClusterImage image;
-    private final Map<Integer, Long> chosen = new HashMap<>();
+    private final Racks racks;
+    private final Map<Integer, Long> loads = new HashMap<>();
 
-    ReplicaTargets(ClusterImage image) {
+    public ReplicaTargets(ClusterImage image) {
         this.image = image;
+        this.racks = new Racks(image);
     }
 
     /// A node that takes replicas and is none of `excluded`; `kept` are the replicas that stay.
     Optional<Integer> next(List<Integer> kept, Collection<Integer> excluded) {
-        List<@Nullable String> racks = new ArrayList<>();
-        for (int replica : kept) racks.add(rack(replica));
         Optional<Integer> target = image.nodes().values().stream()
                 .filter(NodeImage::takesReplicas)
-                .filter(node -> !excluded.contains(node.id()))
-                .min(Comparator.<NodeImage, Boolean>comparing(node -> isIn(racks, node.rack()))
-                        .thenComparingLong(node -> load(node.id()))
-                        .thenComparingInt(NodeImage::id))
-                .map(NodeImage::id);
-        target.ifPresent(node -> chosen.merge(node, 1L, Long::sum));
+                .map(NodeImage::id)
+                .filter(node -> !excluded.contains(node))
+                .min(Comparator.<Integer, Boolean>comparing(node -> racks.isShared(kept, node))
+                        .thenComparingLong(this::load)
+                        .thenComparingInt(node -> node));
+        target.ifPresent(node -> loads.put(node, load(node) + 1));
         return target;
     }
 
-    /// A node without a rack counts as a rack of its own.
-    private static boolean isIn(List<@Nullable String> racks, @Nullable String rack) {
-        return rack != null && racks.stream().anyMatch(one -> Objects.equals(one, rack));
+    /// The replica that the partition can best do without. One that is not in sync goes first, and the leader last.
+    int surplus(List<Integer> replicas, PartitionImage state) {
+        int surplus = Collections.max(
+                replicas,
+                Comparator.<Integer, Boolean>comparing(node -> !state.isr().contains(node))
+                        .thenComparing(node -> racks.isShared(replicas, node))
+                        .thenComparing(node -> node != state.leader())
+                        .thenComparingLong(this::load));
+        loads.put(surplus, load(surplus) - 1);
+        return surplus;
     }
 
     private long load(int node) {
-        return image.replicas().replicasOn(node) + chosen.getOrDefault(node, 0L);
-    }
-
-    private @Nullable String rack(int node) {
-        return image.node(node).map(NodeImage::rack).orElse(null);
+        return loads.computeIfAbsent(node, image.replicas()::replicasOn);
     }
 }

@@ -5,6 +5,7 @@ import io.chronik.metadata.config.ConfigChange;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.UpdateMode;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.server.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ public final class DynamicConfigValidator {
         for (ConfigChange change : changes) {
             Optional<UpdateMode> mode = catalog.updateMode(change.name());
             if (mode.isEmpty() || change.operation() == AlterConfigOp.OpType.DELETE) continue;
-            if (!name.isEmpty() && ONLY_FOR_ALL_NODES.contains(change.name()))
+            if (!name.isEmpty() && isOnlyForAllNodes(change.name()))
                 return invalid(change.name()
                         + " is the same for all nodes; set it as a cluster-wide default (--entity-default)");
             if (mode.get() == UpdateMode.READ_ONLY) fixed.add(change.name());
@@ -66,6 +67,10 @@ public final class DynamicConfigValidator {
                                 .flatMap(DynamicConfigValidator::invalid))
                         .stream())
                 .findFirst();
+    }
+
+    private static boolean isOnlyForAllNodes(String name) {
+        return ONLY_FOR_ALL_NODES.contains(name) || BalancerSettings.NAMES.contains(name);
     }
 
     /// For a broker, Kafka reports an invalid value as INVALID_REQUEST instead of INVALID_CONFIG (KAFKA-13609), and

@@ -1,4 +1,4 @@
-package io.chronik.cli.member;
+package io.chronik.cli.client;
 
 import io.chronik.admin.Failure;
 import io.chronik.cli.output.Output;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The `--wait` and `--max-wait` options of long-running operations. Waits, and prints progress to standard error.
-final class WaitOptions {
+public final class WaitOptions {
     private static final long POLL_MS = 500;
 
     /// How often to repeat a progress line that has not changed.
@@ -31,12 +31,12 @@ final class WaitOptions {
                     + " no limit).")
     private int maxSeconds;
 
-    boolean isWanted() {
+    public boolean isWanted() {
         return wait;
     }
 
     /// Polls `step` until it returns null. Any other result is printed as progress.
-    void until(String what, Output output, Supplier<@Nullable String> step) {
+    public void until(String what, Output output, Supplier<@Nullable String> step) {
         long startNs = System.nanoTime();
         long shownNs = startNs;
         String shown = "";

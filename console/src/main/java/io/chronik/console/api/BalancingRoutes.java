@@ -1,0 +1,52 @@
+package io.chronik.console.api;
+
+import static io.chronik.server.http.AccessLevel.READ;
+import static io.chronik.server.http.AccessLevel.WRITE;
+
+import io.chronik.admin.balancing.BalancingRequest;
+import io.chronik.admin.balancing.BalancingResponse;
+import io.chronik.admin.balancing.BalancingStatus;
+import io.chronik.admin.balancing.MovesPlan;
+import io.chronik.admin.balancing.ReplicationOffer;
+import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.console.client.ClientPool;
+import io.chronik.server.http.Call;
+import io.chronik.server.http.Route;
+import java.util.List;
+import java.util.Optional;
+
+/// The balancer's progress and plan, and the offer to replicate topics.
+public record BalancingRoutes(ClientPool clients) {
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/balancing", READ, "Returns what the balancer is doing, and its progress.")
+                        .json(
+                                BalancingStatus.class,
+                                call -> send(call, new BalancingRequest.Describe())
+                                        .status()),
+                Route.get("/v1/balancing/plan", READ, "Returns the moves that a rebalance would make now.")
+                        .json(MovesPlan.class, call -> rebalance(call, true)),
+                Route.put("/v1/balancing/rebalance", WRITE, "Starts a rebalance, and returns its plan.")
+                        .json(MovesPlan.class, call -> rebalance(call, false)),
+                Route.delete("/v1/balancing/rebalance", WRITE, "Cancels the balancer's moves.")
+                        .action(call -> send(call, new BalancingRequest.Cancel())),
+                Route.put("/v1/balancing/replication", WRITE, "Gives three replicas to the topics that have one.")
+                        .json(MovesPlan.class, this::replicate));
+    }
+
+    private MovesPlan rebalance(Call call, boolean dryRun) {
+        return send(call, new BalancingRequest.Start(Optional.empty(), dryRun))
+                .plan()
+                .orElseThrow();
+    }
+
+    private MovesPlan replicate(Call call) {
+        List<String> topics = PartitionHealth.of(clients.admin(call)).unreplicated();
+        var resize = new BalancingRequest.Resize(topics, ReplicationOffer.REPLICATION_FACTOR, Optional.empty(), false);
+        return send(call, resize).plan().orElseThrow();
+    }
+
+    private BalancingResponse send(Call call, BalancingRequest request) {
+        return clients.send(call, BalancingRequest.EXTENSION, request);
+    }
+}

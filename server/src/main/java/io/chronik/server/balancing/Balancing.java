@@ -1,0 +1,57 @@
+package io.chronik.server.balancing;
+
+import io.chronik.admin.balancing.BalancingRequest;
+import io.chronik.base.Lane;
+import io.chronik.base.Lazy;
+import io.chronik.log.LogStore;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.server.controller.ControllerService;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.membership.ControllerSession;
+import java.util.concurrent.RejectedExecutionException;
+
+/// Connects the balancer to a node. Nothing else of this package is loaded while the node is alone and nobody asks.
+public final class Balancing {
+    private static final long REPORT_MS = 2_000;
+
+    private final ClusterContext cluster;
+    private final Lane timer;
+    private final Lazy<DiskReporter> reporter;
+    private boolean reporting;
+
+    private Balancing(ClusterContext cluster, ControllerSession session, LogStore store) {
+        this.cluster = cluster;
+        this.timer = cluster.node().lanes().lane("disk reports");
+        this.reporter = new Lazy<>(() ->
+                new DiskReporter(cluster.node().config().storage().directory(), store, cluster.replicas(), session));
+    }
+
+    public static void install(
+            ClusterContext cluster, ControllerService controller, ControllerSession session, LogStore store) {
+        Extensions.serve(cluster, BalancingRequest.TAG, () -> new BalancingService(cluster));
+        Extensions.decide(cluster, BalancingRequest.TAG, () -> BalancingService.DECISION);
+        cluster.node().health().add(() -> BalancingFindings.of(cluster, controller.diskReports()));
+        cluster.metadata().addListener(new Balancing(cluster, session, store)::onImage);
+    }
+
+    private void onImage(ImageDelta delta) {
+        if (reporting || delta.after().nodes().size() < 2) return;
+        reporting = true;
+        report();
+    }
+
+    /// Not a task of the background thread, which compaction can occupy for minutes.
+    private void report() {
+        timer.after(REPORT_MS, () -> {
+            try {
+                cluster.node().lanes().workers().execute(() -> {
+                    reporter.get().report();
+                    report();
+                });
+            } catch (RejectedExecutionException stopping) {
+                // The node is stopping.
+            }
+        });
+    }
+}

@@ -1,0 +1,28 @@
+package io.chronik.server.balancing;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
+import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.metadata.controller.balancing.DiskUsage;
+import io.chronik.server.feature.ClusterContext;
+import java.util.List;
+import java.util.Map;
+
+/// The balancer's health findings. Only the controller has disk reports, so only it has findings.
+final class BalancingFindings {
+    private BalancingFindings() {}
+
+    static List<String> of(ClusterContext cluster, Map<Integer, DiskReport> reports) {
+        if (reports.isEmpty()) return List.of();
+        ClusterImage image = cluster.metadata().image();
+        BalancerSettings settings = BalancingService.settings(cluster, image);
+        DiskUsage disks = new DiskUsage(image, reports, settings);
+        String remedy = settings.automatic()
+                ? "the balancer moves the replicas that fit elsewhere. If this persists, add disk space or a node"
+                : "automatic moves are off. Run `chronik cluster rebalance`";
+        return disks.filling().stream()
+                .map(node -> "the disk of node " + node + " is "
+                        + disks.of(node).orElseThrow().usedPercent() + " % full while another has room; " + remedy)
+                .toList();
+    }
+}

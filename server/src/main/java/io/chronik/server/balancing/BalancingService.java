@@ -1,0 +1,114 @@
+package io.chronik.server.balancing;
+
+import io.chronik.admin.balancing.BalancingRequest;
+import io.chronik.admin.balancing.BalancingResponse;
+import io.chronik.admin.balancing.MovesPlan;
+import io.chronik.admin.extension.Extension;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Rebalance;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
+import io.chronik.metadata.controller.balancing.BalancingDecisions;
+import io.chronik.metadata.controller.balancing.RebalancePlan;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.controller.ControllerRequest.Context;
+import io.chronik.server.extension.ControllerDecision;
+import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.feature.ClusterContext;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.InvalidRequestException;
+
+/// Serves the operator's requests. The status comes from this node's image; plans and changes need the controller.
+/// Reading requires Describe on the cluster, and changes require Alter, as reassignments do.
+record BalancingService(ClusterContext cluster) implements ExtensionService<BalancingRequest, BalancingResponse> {
+    static final ControllerDecision<BalancingRequest, BalancingResponse> DECISION =
+            new ControllerDecision<>(BalancingRequest.EXTENSION, BalancingService::decide);
+
+    private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
+
+    @Override
+    public Extension<BalancingRequest, BalancingResponse> extension() {
+        return BalancingRequest.EXTENSION;
+    }
+
+    @Override
+    public void authorize(BalancingRequest request, ClientPermissions permissions) {
+        AclOperation operation = request.isChange() ? AclOperation.ALTER : AclOperation.DESCRIBE;
+        ExtensionService.require(permissions, Permission.ofCluster(operation).onCluster());
+    }
+
+    @Override
+    public BalancingResponse handle(BalancingRequest request, ClientPermissions permissions) {
+        Optional<MovesPlan> plan = request instanceof BalancingRequest.Describe
+                ? Optional.empty()
+                : DECISION.await(cluster.metadata(), request).plan();
+        ClusterImage image = cluster.metadata().image();
+        return new BalancingResponse(BalancingViews.status(image, settings(cluster, image)), plan);
+    }
+
+    @Override
+    public List<AdminChange> changes(BalancingRequest request, short errorCode) {
+        if (!request.isChange()) return List.of();
+        return switch (request) {
+            case BalancingRequest.Describe _ -> List.of();
+            case BalancingRequest.Start start ->
+                List.of(AdminChange.of("rebalance started", errorCode)
+                        .with("throttle", start.throttle().map(String::valueOf).orElse("unchanged")));
+            case BalancingRequest.Cancel _ -> List.of(AdminChange.of("rebalance cancelled", errorCode));
+            case BalancingRequest.Resize resize ->
+                resize.topics().stream()
+                        .map(topic -> AdminChange.of("replication factor changed", errorCode)
+                                .with("topic", topic)
+                                .with("replicationFactor", resize.replicationFactor()))
+                        .toList();
+        };
+    }
+
+    static BalancerSettings settings(ClusterContext cluster, ClusterImage image) {
+        return BalancerSettings.of(
+                image,
+                new EffectiveConfig(
+                        CATALOG,
+                        image,
+                        cluster.nodeId(),
+                        cluster.node().config().settings().set()));
+    }
+
+    private static Decision<BalancingResponse> decide(BalancingRequest request, Context context) {
+        ClusterImage image = context.newest();
+        BalancingDecisions decisions =
+                new BalancingDecisions(image, context.settings(), context.catalog(), context.disks());
+        Decision<Optional<RebalancePlan>> decided = switch (request) {
+            case BalancingRequest.Describe _ -> Decision.none(Optional.empty());
+            case BalancingRequest.Start(Optional<Long> throttle, boolean dryRun) ->
+                new Decision<>(dryRun ? List.of() : decisions.start(rate(throttle)), Optional.of(decisions.plan()));
+            case BalancingRequest.Cancel _ -> new Decision<>(decisions.cancel(), Optional.empty());
+            case BalancingRequest.Resize resize -> {
+                var resized = decisions.resize(resize.topics(), resize.replicationFactor(), rate(resize.throttle()));
+                yield new Decision<>(resize.dryRun() ? List.of() : resized.commands(), Optional.of(resized.reply()));
+            }
+        };
+        BalancerSettings settings =
+                BalancerSettings.of(image, context.settings().effective(context.catalog(), image));
+        return new Decision<>(
+                decided.commands(),
+                new BalancingResponse(
+                        BalancingViews.status(image, settings),
+                        decided.reply().map(plan -> BalancingViews.plan(image, plan, context.disks()))));
+    }
+
+    private static long rate(Optional<Long> throttle) {
+        if (throttle.filter(rate -> rate < BalancerSettings.MIN_THROTTLE_BYTES_PER_SECOND)
+                .isPresent()) {
+            throw new InvalidRequestException("The throttle must be at least "
+                    + BalancerSettings.MIN_THROTTLE_BYTES_PER_SECOND + " bytes per second.");
+        }
+        return throttle.orElse(Rebalance.CONFIGURED_THROTTLE);
+    }
+}

@@ -1,0 +1,71 @@
+package io.chronik.server.balancing;
+
+import io.chronik.log.LogStore;
+import io.chronik.log.disk.LogFailure;
+import io.chronik.metadata.Rebalance.PartitionKey;
+import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.replication.Partition;
+import io.chronik.server.controller.DiskReportField;
+import io.chronik.server.membership.ControllerSession;
+import io.chronik.server.partitions.PartitionRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Measures this node's disk and replicas, and attaches the result to its next heartbeat. Blocks on the file system.
+final class DiskReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskReporter.class);
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private final LogStore store;
+    private final PartitionRegistry replicas;
+    private final ControllerSession session;
+    private final String fileSystem;
+
+    DiskReporter(Path directory, LogStore store, PartitionRegistry replicas, ControllerSession session) {
+        this.store = store;
+        this.replicas = replicas;
+        this.session = session;
+        this.fileSystem =
+                fileSystemOf(directory).orElseGet(() -> store.directoryId().toString());
+    }
+
+    void report() {
+        Map<PartitionKey, Long> sizes = new HashMap<>();
+        int count = 0;
+        for (Partition partition : replicas.all()) {
+            long sizeBytes = partition.view().log().sizeBytes();
+            if (sizeBytes > 0)
+                sizes.put(
+                        new PartitionKey(
+                                partition.id().topicId(), partition.id().partition()),
+                        sizeBytes);
+            count++;
+        }
+        try {
+            LogStore.Usage usage = store.usage();
+            session.attach(DiskReportField.of(
+                    DiskReport.of(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes, count)));
+        } catch (LogFailure failure) {
+            LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");
+        }
+    }
+
+    /// The machine and the device. Containers on one host have the same boot id, but different host names.
+    private static Optional<String> fileSystemOf(Path directory) {
+        try {
+            String machine = Files.isReadable(BOOT_ID)
+                    ? Files.readString(BOOT_ID).strip()
+                    : InetAddress.getLocalHost().getHostName();
+            return Optional.of(machine + "/" + Files.getAttribute(directory, "unix:dev"));
+        } catch (IOException | UnsupportedOperationException | IllegalArgumentException unknown) {
+            return Optional.empty();
+        }
+    }
+}
