@@ -23,14 +23,20 @@ if [ ! -f "$built" ] || [ ! -f bench/target/bench.classpath ] || [ -z "$(distrib
   mv "$built.new" "$built"
 fi
 
-peer=${CHRONIK_CACHE:-$HOME/.cache/chronik}/kafka-peer
-mkdir -p "$peer"
-if ! { cmp -s bench/kafka/pom.xml "$peer/pom.xml" && [ -s "$peer/classpath" ]; }; then
-  echo "bench: fetching Apache Kafka from Maven Central ..." >&2
-  mvn -q -B -f bench/kafka/pom.xml org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
+peers=${CHRONIK_CACHE:-$HOME/.cache/chronik}
+
+# fetch DIRECTORY NAME: writes the class path of bench/DIRECTORY/pom.xml to $peers/DIRECTORY-peer/classpath.
+fetch() {
+  local pom=bench/$1/pom.xml peer=$peers/$1-peer
+  mkdir -p "$peer"
+  if cmp -s "$pom" "$peer/pom.xml" && [ -s "$peer/classpath" ]; then return; fi
+  echo "bench: fetching $2 from Maven Central ..." >&2
+  mvn -q -B -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath \
     -Dmdep.outputFile="$peer/classpath" >"$peer/install.log" 2>&1 || { cat "$peer/install.log" >&2; exit 1; }
-  cp bench/kafka/pom.xml "$peer/"
-fi
+  cp "$pom" "$peer/"
+}
+fetch kafka "Apache Kafka"
+if [ "${1:-}" = compare ]; then fetch mirrormaker "MirrorMaker 2"; fi
 
 # The clients' heap is touched before anything is measured: the first use of a page is expensive on a virtual machine.
 heap=(-Xmx2g)
@@ -41,5 +47,6 @@ esac
 exec "$JAVA_HOME/bin/java" "${heap[@]}" -XX:+UseParallelGC --enable-native-access=ALL-UNNAMED \
   --sun-misc-unsafe-memory-access=allow \
   -Dlogback.configurationFile=logback.xml -Dbench.home="$home" -Dbench.commit="$(git rev-parse --short HEAD 2>/dev/null || echo unknown)" \
-  -Dbench.distribution="$home/$(distribution)" -Dbench.kafka.classpath="$peer/classpath" \
+  -Dbench.distribution="$home/$(distribution)" -Dbench.kafka.classpath="$peers/kafka-peer/classpath" \
+  -Dbench.mirrormaker.classpath="$peers/mirrormaker-peer/classpath" \
   -cp "bench/target/classes:$(cat bench/target/bench.classpath)" io.chronik.bench.Bench "$@"

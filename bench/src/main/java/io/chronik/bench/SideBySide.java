@@ -40,14 +40,8 @@ record SideBySide(Path work, boolean warmPages, Comparison.Plan plan, UnaryOpera
                 Cases.CHRONIK,
                 new ChronikRecipe(distribution.launcher()),
                 Cases.KAFKA,
-                kafka(Cases.KAFKA, more),
+                KafkaRecipe.of(Cases.KAFKA, more),
                 Cases.KAFKA_FSYNC,
-                kafka(Cases.KAFKA_FSYNC, fsync));
-    }
-
-    private static Recipe kafka(String name, Map<String, String> settings) {
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        Path classPath = Path.of(System.getProperty("bench.kafka.classpath", "missing"));
-        return new KafkaRecipe(name, java, classPath, settings);
+                KafkaRecipe.of(Cases.KAFKA_FSYNC, fsync));
     }
 }

@@ -50,6 +50,13 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
         settings = Map.copyOf(settings);
     }
 
+    /// The Kafka that `bench.sh` has fetched.
+    public static KafkaRecipe of(String name, Map<String, String> settings) {
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        Path classPath = Path.of(System.getProperty("bench.kafka.classpath", "missing"));
+        return new KafkaRecipe(name, java, classPath, settings);
+    }
+
     @Override
     public List<List<String>> prepare(Path directory, NodePlacement seat) {
         Path properties = directory.resolve("server.properties");

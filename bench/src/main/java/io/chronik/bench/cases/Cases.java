@@ -78,6 +78,7 @@ public final class Cases {
         cases.add(new Case.Lifecycle("recovery-10gib", ALONE, 2, Recoveries.ofGib(10)));
         cases.add(new Case.Lifecycle("recovery-1gib", BOTH, 2, Recoveries.ofGib(1)));
         RegistryCases.addTo(cases, ALONE);
+        cases.add(new Case.Lifecycle(LinkAgainstMirrorMaker.NAME, ALONE, 1, LinkAgainstMirrorMaker.FULL_SIZE::measure));
         clusters(cases, quietMinutes);
         return cases;
     }

@@ -201,6 +201,15 @@ public final class Topics implements AutoCloseable {
         return sum(name, partitions, OffsetSpec.latest()) - sum(name, partitions, OffsetSpec.earliest());
     }
 
+    /// The sum over the topic's partitions.
+    public long endOffsets(String name, int partitions) {
+        return sum(name, partitions, OffsetSpec.latest());
+    }
+
+    public boolean exists(String name) {
+        return get(admin.listTopics().names()).contains(name);
+    }
+
     private long sum(String name, int partitions, OffsetSpec which) {
         ToLongFunction<ListOffsetsResultInfo> offset = ListOffsetsResultInfo::offset;
         return offsets(name, partitions, which).stream().mapToLong(offset).sum();

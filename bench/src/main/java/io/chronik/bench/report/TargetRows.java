@@ -38,6 +38,7 @@ public final class TargetRows {
         SecurityTargets.addTo(bars);
         QuotaTargets.addTo(bars);
         RegistryTargets.addTo(bars);
+        LinkTargets.addTo(bars);
         lifecycle(bars);
         ClusterTargets.addTo(bars);
         return bars;

@@ -43,7 +43,11 @@ final class Dashboard {
             new Query(
                     "CPU usage in cores",
                     "short",
-                    "sum by (instance) (rate(process_cpu_seconds_total{}[$__rate_interval]))"));
+                    "sum by (instance) (rate(process_cpu_seconds_total{}[$__rate_interval]))"),
+            new Query("Link lag in records", "short", "sum by (link) (chronik_link_lag_records{})"),
+            new Query("Link lag in time", "s", "max by (link) (chronik_link_lag_seconds{})"),
+            new Query(
+                    "Link bytes", "Bps", "sum by (link) (rate(chronik_link_copied_bytes_total{}[$__rate_interval]))"));
 
     // The parts of Grafana's JSON model that this dashboard uses.
     private record Model(

@@ -85,7 +85,8 @@ class ConsoleRoutesTest {
         assertThat(Pattern.compile("(kafka|chronik|process)_\\w+")
                         .matcher(chronik("generate grafana-dashboard"))
                         .results()
-                        .map(name -> name.group()))
+                        .map(name -> name.group())
+                        .filter(name -> !name.startsWith("chronik_link_"))) // This node has no link.
                 .hasSizeGreaterThan(10)
                 .allMatch(metrics()::contains);
 

@@ -76,7 +76,8 @@ final class BrokerFetcher {
 
     /// Sends a fetch of at most `maxBytes` if one is due. Returns the time until one may be due without any event.
     long fetchIfDue(int maxBytes, long nowMs) {
-        if (!client.isIdle(broker, Purpose.FETCH) || budget.isExhausted()) return Long.MAX_VALUE;
+        if (!client.isIdle(broker, Purpose.FETCH)) return Long.MAX_VALUE;
+        if (budget.isExhausted()) return MIN_WAIT_MS;
         if (nowMs < notBeforeMs) return notBeforeMs - nowMs;
         long throttledMs = throttle.delayMs(nowMs);
         if (throttledMs > 0) return throttledMs;

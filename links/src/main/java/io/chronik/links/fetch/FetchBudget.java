@@ -2,20 +2,28 @@ package io.chronik.links.fetch;
 
 import io.chronik.links.source.SourceClient;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 
-/// Bounds the memory of a link's responses on this node. The fetches in flight share one limit, and the responses
+/// Bounds the memory of all links' responses on this node. The fetches in flight share one limit, and the responses
 /// that wait for a busy partition have another of the same size. A batch that is larger than a fetch still arrives
-/// whole.
+/// whole. Thread-safe.
 final class FetchBudget {
     private static final long LIMIT_BYTES =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 32);
     private static final int MIN_FETCH_BYTES = 64 << 10;
 
     private final AtomicLong heldBytes = new AtomicLong();
+    private final IntSupplier links;
 
-    /// The size of each fetch, if `brokers` brokers have one in flight.
-    static int fetchBytes(int brokers) {
-        return Math.clamp(LIMIT_BYTES / Math.max(1, brokers), MIN_FETCH_BYTES, SourceClient.FETCH_BYTES);
+    /// `links` counts the links that fetch.
+    FetchBudget(IntSupplier links) {
+        this.links = links;
+    }
+
+    /// The size of each fetch of a link that has one in flight to each of `brokers` brokers.
+    int fetchBytes(int brokers) {
+        return Math.clamp(
+                LIMIT_BYTES / Math.max(1, brokers * links.getAsInt()), MIN_FETCH_BYTES, SourceClient.FETCH_BYTES);
     }
 
     boolean isExhausted() {

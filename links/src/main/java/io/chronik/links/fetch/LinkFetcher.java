@@ -38,6 +38,7 @@ final class LinkFetcher implements MirrorTask.Listener {
     private final ClusterContext cluster;
     private final FailureReporter reporter;
     private final LinkPeers peers;
+    private final FetchBudget budget;
     private final Thread thread;
     private final FetcherEvents events = new FetcherEvents(this::wakeup);
     private final LinkTasks tasks;
@@ -51,11 +52,12 @@ final class LinkFetcher implements MirrorTask.Listener {
     private volatile long demand = LinkThrottle.UNBOUNDED;
     private volatile boolean stopping;
 
-    LinkFetcher(String link, ClusterContext cluster, FailureReporter reporter, LinkPeers peers) {
+    LinkFetcher(String link, ClusterContext cluster, FailureReporter reporter, LinkPeers peers, FetchBudget budget) {
         this.link = link;
         this.cluster = cluster;
         this.reporter = reporter;
         this.peers = peers;
+        this.budget = budget;
         this.tasks = new LinkTasks(link, cluster.nodeId(), cluster.replicas(), events, this);
         this.problems = new ProblemLog(link);
         this.thread = Thread.ofPlatform().daemon().name("chronik-link-" + link).unstarted(this::run);
@@ -180,7 +182,8 @@ final class LinkFetcher implements MirrorTask.Listener {
         if (source == null) return;
         try {
             SourceConfig config = SourceConfig.of(source.bootstrapServers(), source.revealProperties());
-            session = new SourceSession(config, "chronik-link-" + link, source.clusterId(), tasks.all(), throttle);
+            session = new SourceSession(
+                    config, "chronik-link-" + link, source.clusterId(), tasks.all(), throttle, budget);
         } catch (InvalidSourceConfig | SourceFailure unusable) {
             fail(String.valueOf(unusable.getMessage()));
         }

@@ -3,10 +3,12 @@ package io.chronik.links.fetch;
 import io.chronik.links.progress.LinkReport;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.server.config.TopicSettings;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -34,12 +36,17 @@ final class LocalProgress {
     /// Does not block.
     LinkReport report(String link, LinkTasks tasks) {
         SortedMap<String, List<PartitionProgress>> topics = new TreeMap<>();
+        Set<Uuid> failed = new HashSet<>();
         for (MirrorTask task : tasks.all()) {
             task.status().countBytes();
+            image.links()
+                    .mirror(task.topicId())
+                    .filter(mirror -> mirror.state() instanceof MirrorState.Failed)
+                    .ifPresent(mirror -> failed.add(mirror.topicId()));
             topics.computeIfAbsent(task.name().topic(), _ -> new ArrayList<>()).add(of(task));
         }
         return new LinkReport(
-                link, tasks.totals().bytes().sum(), tasks.totals().records().sum(), topics);
+                link, tasks.totals().bytes().sum(), tasks.totals().records().sum(), topics, failed);
     }
 
     /// Blocks for at most `request`'s timeout.

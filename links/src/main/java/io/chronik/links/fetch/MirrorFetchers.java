@@ -37,6 +37,7 @@ public final class MirrorFetchers implements AutoCloseable {
     private final FailureReporter reporter;
     private final LinkPeers peers;
     private final Map<String, LinkFetcher> fetchers = new ConcurrentSkipListMap<>();
+    private final FetchBudget budget = new FetchBudget(fetchers::size);
     private boolean closed;
 
     private record Id(Uuid topicId, int partition) {}
@@ -85,7 +86,7 @@ public final class MirrorFetchers implements AutoCloseable {
         });
         for (String link : needed) {
             if (fetchers.containsKey(link)) continue;
-            LinkFetcher fetcher = new LinkFetcher(link, cluster, reporter, peers);
+            LinkFetcher fetcher = new LinkFetcher(link, cluster, reporter, peers, budget);
             fetchers.put(link, fetcher);
             fetcher.start();
         }

@@ -29,6 +29,9 @@ final class MirrorTask {
         void onFailed(MirrorTask task, MirrorFailure failure);
     }
 
+    /// The mirror was told at `timeMs` that the source has exactly these offsets.
+    private record Idle(long startOffset, long endOffset, long timeMs) {}
+
     private final Partition partition;
     private final int leaderEpoch;
     private final Uuid sourceTopicId;
@@ -43,8 +46,7 @@ final class MirrorTask {
     private long ticket;
     private long fetchOffset = -1;
     private long readyAtMs;
-    private @Nullable SourceFetch lastIdle;
-    private long lastIdleMs;
+    private @Nullable Idle lastIdle;
 
     /// Starts inactive.
     MirrorTask(
@@ -111,7 +113,7 @@ final class MirrorTask {
         return isRunning() ? readyAtMs - nowMs : Long.MAX_VALUE;
     }
 
-    private boolean isRunning() {
+    boolean isRunning() {
         return active && !failed;
     }
 
@@ -173,15 +175,14 @@ final class MirrorTask {
 
     /// Whether the mirror was told recently that it has everything. Thousands of idle partitions then cost little.
     private boolean isUnchanged(SourceFetch fetched, long nowMs) {
-        SourceFetch before = lastIdle;
+        Idle before = lastIdle;
         boolean idle = fetched.records().sizeInBytes() == 0 && fetched.fetchOffset() == fetched.highWatermark();
         if (idle
                 && before != null
-                && before.fetchOffset() == fetched.fetchOffset()
-                && before.logStartOffset() == fetched.logStartOffset()
-                && nowMs - lastIdleMs < IDLE_DELIVERY_MS) return true;
-        lastIdle = idle ? fetched : null;
-        lastIdleMs = nowMs;
+                && before.endOffset() == fetched.fetchOffset()
+                && before.startOffset() == fetched.logStartOffset()
+                && nowMs - before.timeMs() < IDLE_DELIVERY_MS) return true;
+        lastIdle = idle ? new Idle(fetched.logStartOffset(), fetched.fetchOffset(), nowMs) : null;
         return false;
     }
 

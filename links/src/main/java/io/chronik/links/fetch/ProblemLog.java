@@ -23,10 +23,10 @@ final class ProblemLog {
 
     void check(Collection<MirrorTask> tasks, long nowMs) {
         List<MirrorTask> retrying = tasks.stream()
-                .filter(task -> !task.status().problem().isEmpty())
+                .filter(task -> task.isRunning() && !task.status().problem().isEmpty())
                 .toList();
         if (retrying.isEmpty()) {
-            if (logged && !tasks.isEmpty())
+            if (logged && tasks.stream().anyMatch(MirrorTask::isRunning))
                 LOG.atInfo().addKeyValue("link", link).log("the link can read its source again");
             logged = false;
             nextLineMs = Long.MAX_VALUE;

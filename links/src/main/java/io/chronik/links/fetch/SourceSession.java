@@ -22,7 +22,7 @@ final class SourceSession implements SourceLeaders.Listener, AutoCloseable {
     private final SourceClient client;
     private final Collection<MirrorTask> tasks;
     private final LinkThrottle throttle;
-    private final FetchBudget budget = new FetchBudget();
+    private final FetchBudget budget;
     private final SourceLeaders leaders;
     private final OffsetLookups lookups;
     /// A fetcher stays when it has no partitions, because it may have a request in flight.
@@ -36,10 +36,12 @@ final class SourceSession implements SourceLeaders.Listener, AutoCloseable {
             String clientId,
             String clusterId,
             Collection<MirrorTask> tasks,
-            LinkThrottle throttle) {
+            LinkThrottle throttle,
+            FetchBudget budget) {
         this.client = new SourceClient(config, clientId);
         this.tasks = tasks;
         this.throttle = throttle;
+        this.budget = budget;
         this.leaders = new SourceLeaders(client, config.addresses(), clusterId, this);
         this.lookups = new OffsetLookups(client);
     }
@@ -60,7 +62,7 @@ final class SourceSession implements SourceLeaders.Listener, AutoCloseable {
         List<BrokerFetcher> used = new ArrayList<>(fetchers.values());
         used.removeIf(BrokerFetcher::isEmpty);
         for (BrokerFetcher fetcher : used)
-            waitMs = Math.min(waitMs, fetcher.fetchIfDue(FetchBudget.fetchBytes(used.size()), nowMs));
+            waitMs = Math.min(waitMs, fetcher.fetchIfDue(budget.fetchBytes(used.size()), nowMs));
         client.poll(waitMs);
     }
 
@@ -160,9 +162,11 @@ final class SourceSession implements SourceLeaders.Listener, AutoCloseable {
     void refreshStale(long nowMs) {
         for (MirrorTask task : tasks) {
             SourceLeader leader = task.leader();
-            if (leader == null) leaders.refresh();
-            else if (!task.status().hasSourceEndSince(nowMs - MAX_END_AGE_MS) && !lookups.isBusy(leader.broker()))
+            if (leader == null) {
+                if (task.isRunning()) leaders.refresh();
+            } else if (!task.status().hasSourceEndSince(nowMs - MAX_END_AGE_MS) && !lookups.isBusy(leader.broker())) {
                 probe(task, _ -> {});
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Locale;
 /// The Prometheus metrics of the mirror partitions that this node leads.
 public final class LinkMetrics {
     private static final double MS_PER_SECOND = 1_000;
+    private static final List<String> STATES = List.of("starting", "mirroring", "retrying", "stopped", "failed");
 
     private LinkMetrics() {}
 
@@ -20,7 +21,8 @@ public final class LinkMetrics {
                 "link");
         Family partitions = families.gauge(
                 "chronik_link_partitions",
-                "Mirror partitions that this node leads, by state: starting, mirroring, retrying or stopped.",
+                "Mirror partitions that this node leads, by state: starting, mirroring, retrying, stopped (paused, or"
+                        + " being promoted) or failed.",
                 "link",
                 "state");
         Family atRisk = families.gauge(
@@ -33,13 +35,20 @@ public final class LinkMetrics {
             bytes.add(report.copiedBytes(), report.link());
             records.add(report.copiedRecords(), report.link());
             atRisk.add(all.stream().filter(PartitionProgress::tombstoneRisk).count(), report.link());
-            for (PartitionProgress.State state : PartitionProgress.State.values()) {
-                if (state == PartitionProgress.State.UNAVAILABLE) continue;
-                long count = all.stream().filter(each -> each.state() == state).count();
-                partitions.add(count, report.link(), state.name().toLowerCase(Locale.ROOT));
+            for (String state : STATES) {
+                long count = all.stream()
+                        .filter(each -> stateOf(each, report).equals(state))
+                        .count();
+                partitions.add(count, report.link(), state);
             }
         }
         collectLag(families, reports);
+    }
+
+    private static String stateOf(PartitionProgress partition, LinkReport report) {
+        return report.failedTopicIds().contains(partition.topicId())
+                ? "failed"
+                : partition.state().name().toLowerCase(Locale.ROOT);
     }
 
     private static void collectLag(MetricFamilies families, List<LinkReport> reports) {

@@ -3,6 +3,7 @@ package io.chronik.links.source;
 import java.nio.ByteBuffer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.network.InvalidReceiveException;
 
@@ -21,8 +22,13 @@ final class ResponseBuffers implements MemoryPool {
     /// The records of a full fetch, and the headers of its partitions.
     private static final int POOLED_BYTES = SourceClient.FETCH_BYTES + (256 << 10);
 
+    /// Direct memory is limited for the whole process, and the node's listeners need it too.
+    private static final Semaphore DIRECT_BUFFERS =
+            new Semaphore((int) Math.min(32, Runtime.getRuntime().maxMemory() / 16 / POOLED_BYTES));
+
     private final Queue<ByteBuffer> free = new ConcurrentLinkedQueue<>();
     private int unallocated;
+    private int allocated;
     private int rejectedSize;
 
     /// Allocates at most `pooled` direct buffers, when they are first needed.
@@ -38,8 +44,9 @@ final class ResponseBuffers implements MemoryPool {
         }
         if (sizeBytes <= SMALL_BYTES || sizeBytes > POOLED_BYTES) return ByteBuffer.allocate(sizeBytes);
         ByteBuffer buffer = free.poll();
-        if (buffer == null && unallocated > 0) {
+        if (buffer == null && unallocated > 0 && DIRECT_BUFFERS.tryAcquire()) {
             unallocated--;
+            allocated++;
             buffer = ByteBuffer.allocateDirect(POOLED_BYTES);
         }
         return buffer == null ? ByteBuffer.allocate(sizeBytes) : buffer.clear().limit(sizeBytes);
@@ -50,8 +57,10 @@ final class ResponseBuffers implements MemoryPool {
         if (buffer.isDirect()) free.add(buffer);
     }
 
-    /// For a caller that keeps its responses.
+    /// Leaves the direct buffers to the garbage collector: the client is closed, or its caller keeps the responses.
     void stopPooling() {
+        DIRECT_BUFFERS.release(allocated);
+        allocated = 0;
         unallocated = 0;
         free.clear();
     }

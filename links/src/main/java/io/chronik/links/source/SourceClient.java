@@ -140,6 +140,9 @@ public final class SourceClient implements AutoCloseable {
             // The other responses of this poll are lost with the exception.
             for (Connection connection : connections.values()) reset(connection, problems.notKafka(connection.node));
         }
+        // Kafka's client can return without polling the selector, which would then report these a second time.
+        selector.clearCompletedReceives();
+        selector.disconnected().clear();
         List<Runnable> due = List.copyOf(completions);
         completions.clear();
         due.forEach(Runnable::run);
@@ -291,5 +294,6 @@ public final class SourceClient implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+        buffers.stopPooling();
     }
 }

@@ -26,9 +26,6 @@ public final class SourceErrors {
             String explanation = explain(cause, detail, source);
             if (!explanation.isEmpty()) return explanation;
         }
-        if (detail.contains(ALLOWED_URLS))
-            return "the node may not call the OAuth token endpoint; list its URL in the system property " + ALLOWED_URLS
-                    + " on every node";
         return "cannot use the source " + source + ": " + detail;
     }
 
@@ -51,7 +48,11 @@ public final class SourceErrors {
             case TimeoutException _, NetworkException _, java.util.concurrent.TimeoutException _ ->
                 subject + " is unreachable or did not respond in time; check that it runs, and that its advertised"
                         + " listeners can be reached from every node";
-            default -> "";
+            default ->
+                String.valueOf(cause.getMessage()).contains(ALLOWED_URLS)
+                        ? "the node may not call the OAuth token endpoint; list its URL in the system property "
+                                + ALLOWED_URLS + " on every node"
+                        : "";
         };
     }
 

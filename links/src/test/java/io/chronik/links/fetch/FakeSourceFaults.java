@@ -1,0 +1,64 @@
+package io.chronik.links.fetch;
+
+import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.DelegatingRequest;
+import io.chronik.server.net.RequestHandler;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.apache.kafka.common.requests.MetadataResponse;
+
+/// Makes a real node respond like an old or a broken source, to the clients of certain links.
+final class FakeSourceFaults {
+    /// Those of Kafka 2.0, which has neither topic ids nor leader epochs in its metadata.
+    private static final Map<Short, Short> OLD_VERSIONS =
+            Map.of(ApiKeys.FETCH.id, (short) 8, ApiKeys.METADATA.id, (short) 6, ApiKeys.LIST_OFFSETS.id, (short) 3);
+
+    /// The link with this name sees an old broker.
+    static final String OLD_LINK = "old";
+
+    final Set<String> deniedTopics = ConcurrentHashMap.newKeySet();
+    final Set<Short> oldFetchVersions = ConcurrentHashMap.newKeySet();
+
+    RequestHandler around(RequestHandler node) {
+        return new RequestHandler() {
+            @Override
+            public void handle(ClientRequest asked) {
+                String clientId = asked.header().clientId();
+                boolean old = clientId.equals("chronik-link-" + OLD_LINK);
+                if (old && asked.header().apiKey() == ApiKeys.FETCH)
+                    oldFetchVersions.add(asked.header().apiVersion());
+                node.handle(new DelegatingRequest(asked) {
+                    @Override
+                    public void reply(AbstractResponse response) {
+                        super.reply(clientId.startsWith("chronik-link-") ? changed(response, old) : response);
+                    }
+                });
+            }
+
+            @Override
+            public boolean serves(ApiKeys api, short version) {
+                return node.serves(api, version);
+            }
+        };
+    }
+
+    private AbstractResponse changed(AbstractResponse response, boolean old) {
+        if (old && response instanceof ApiVersionsResponse versions) {
+            ApiVersionsResponseData data = versions.data().duplicate();
+            for (var api : data.apiKeys()) api.setMaxVersion(OLD_VERSIONS.getOrDefault(api.apiKey(), api.maxVersion()));
+            return new ApiVersionsResponse(data);
+        }
+        if (response instanceof MetadataResponse metadata) {
+            for (var topic : metadata.data().topics()) {
+                if (deniedTopics.contains(topic.name())) topic.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+            }
+        }
+        return response;
+    }
+}
