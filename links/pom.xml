@@ -21,5 +21,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-security</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

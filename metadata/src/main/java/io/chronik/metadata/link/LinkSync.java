@@ -25,6 +25,10 @@ public record LinkSync(
         public static Problem ofLink(String text) {
             return new Problem("", text);
         }
+
+        public String describe() {
+            return topic.isEmpty() ? text : "Topic " + topic + ": " + text;
+        }
     }
 
     public LinkSync {

@@ -23,6 +23,11 @@ public record MemoryLimits(
 
     public static final MemoryLimits NONE = new MemoryLimits(-1, Long.MAX_VALUE / 4, Map.of(), (_, _) -> {});
 
+    /// The same limits for a dry run, whose rejections are neither counted nor logged.
+    public MemoryLimits unreported() {
+        return new MemoryLimits(nodeId, heapBytes, properties, (_, _) -> {});
+    }
+
     /// Fenced nodes count too, because they come back. Nodes of a release that reports no heap do not.
     public MemoryLimit of(MemoryKind kind, ClusterImage image) {
         int smallest = nodeId;

@@ -5,6 +5,7 @@ import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.ResourcePermission;
 import java.util.List;
+import org.apache.kafka.common.errors.ApiException;
 
 /// Serves an [Extension] to clients. The methods are called in order, on a virtual thread of the node that received
 /// the request, and may block. An `ApiException` becomes the response, with its message.
@@ -25,10 +26,14 @@ public interface ExtensionService<Q, A> {
         return changes(request, (short) 0);
     }
 
-    /// Throws the error that Kafka has for a missing permission, with a message that names it.
+    /// Throws a [#denial], and writes it to the audit log, unless the client has the permission.
     static void require(ClientPermissions permissions, ResourcePermission required) {
-        if (permissions.authorize(required)) return;
-        throw required.permission()
+        if (!permissions.authorize(required)) throw denial(permissions, required);
+    }
+
+    /// The error that Kafka has for a missing permission, with a message that names it.
+    static ApiException denial(ClientPermissions permissions, ResourcePermission required) {
+        return required.permission()
                 .deniedError()
                 .exception(permissions.principal() + " is not authorized: the request needs the permission "
                         + required.permission() + " on " + required.name() + ".");

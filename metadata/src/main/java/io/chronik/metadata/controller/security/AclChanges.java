@@ -8,6 +8,7 @@ import io.chronik.metadata.security.AclHost;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
@@ -57,6 +58,17 @@ public final class AclChanges {
             throw new PolicyViolationException("Unable to perform excessively large batch operation.");
         }
         return new Decision<>(SecurityCommand.ofAcls(List.copyOf(created), SecurityCommand.AddAcls::new), response);
+    }
+
+    /// Why `acl` cannot be created.
+    public static Optional<String> problem(AclBinding acl) {
+        if (acl.isUnknown()) return Optional.of("Unknown resource type, pattern type or operation");
+        try {
+            checked(CreateAclsRequest.aclCreation(acl));
+            return Optional.empty();
+        } catch (IllegalArgumentException rejected) {
+            return Optional.of(String.valueOf(rejected.getMessage()));
+        }
     }
 
     /// @throws IllegalArgumentException with the message for the client

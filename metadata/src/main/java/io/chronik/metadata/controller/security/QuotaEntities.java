@@ -34,7 +34,7 @@ public final class QuotaEntities {
     private QuotaEntities() {}
 
     /// Why an entity with these types and names is invalid.
-    static Optional<String> problem(Map<String, String> parts) {
+    public static Optional<String> problem(Map<String, String> parts) {
         if (parts.isEmpty()) return Optional.of("Invalid empty client quota entity");
         for (Map.Entry<String, String> part : new TreeMap<>(parts).entrySet()) {
             if (!TYPES.contains(part.getKey())) {

@@ -1,0 +1,92 @@
+package io.chronik.links.control;
+
+import static io.chronik.links.progress.PartitionProgress.UNKNOWN;
+
+import io.chronik.links.progress.PartitionProgress;
+import io.chronik.metadata.controller.links.SourceTopic;
+import io.chronik.metadata.link.Cutover;
+import io.chronik.metadata.link.Mirror;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether a mirror topic can be promoted without losing anything. Pure. Each method takes the progress of all
+/// of the topic's partitions, in order, and returns why the topic cannot be promoted.
+public final class PromotionCheck {
+    /// Begins each problem of a link that explains why its supervisor has taken a promotion back.
+    public static final String CANCELLED = "The promotion was cancelled: ";
+
+    private PromotionCheck() {}
+
+    /// Compares the topics themselves. `source` is null if the source does not list the topic.
+    public static Optional<String> ofTopic(Mirror mirror, int partitions, @Nullable SourceTopic source) {
+        if (source == null) return Optional.of("the source does not have the topic, or hides it from the link's user");
+        if (!source.hasId(mirror.sourceTopicId())) return Optional.of("the source's topic has been created anew");
+        return source.partitions() == partitions
+                ? Optional.empty()
+                : Optional.of("the source has " + source.partitions() + " partitions, and the mirror " + partitions);
+    }
+
+    /// `probed` must have source end offsets that were read after the producers were to stop.
+    public static Optional<String> ofPartitions(List<PartitionProgress> probed) {
+        return summary(probed.stream()
+                .flatMap(row -> problem(row).map(text -> "partition " + row.partition() + " " + text).stream())
+                .toList());
+    }
+
+    /// Whether the source has received records between two probes.
+    public static Optional<String> ofMovement(List<PartitionProgress> earlier, List<PartitionProgress> later) {
+        return summary(IntStream.range(0, Math.min(earlier.size(), later.size()))
+                .filter(i ->
+                        hasMoved(earlier.get(i).sourceEndOffset(), later.get(i).sourceEndOffset()))
+                .mapToObj(i -> "partition " + i + " is still being written at the source (its end moved from "
+                        + earlier.get(i).sourceEndOffset() + " to "
+                        + later.get(i).sourceEndOffset() + "); stop the producers first")
+                .toList());
+    }
+
+    /// Whether the leaders have stopped copying, and have committed all that they copied.
+    public static boolean isSettled(List<PartitionProgress> rows) {
+        return rows.stream()
+                .allMatch(row -> row.state() == PartitionProgress.State.STOPPED
+                        && row.mirroredEndOffset() == row.logEndOffset());
+    }
+
+    /// @param settled a partition's progress after copying has stopped
+    /// @param sourceEndOffset read after that, or -1
+    public static Cutover cutover(PartitionProgress settled, long sourceEndOffset) {
+        return new Cutover(
+                settled.mirroredEndOffset(), sourceEndOffset, settled.lagRecords(), settled.openTransactions());
+    }
+
+    private static Optional<String> problem(PartitionProgress row) {
+        if (row.state() == PartitionProgress.State.UNAVAILABLE || row.sourceEndOffset() == UNKNOWN)
+            return Optional.of("cannot be compared with the source: " + row.error());
+        if (row.logEndOffset() > row.sourceEndOffset()) {
+            return Optional.of("ends at offset " + row.logEndOffset() + " here, but at " + row.sourceEndOffset()
+                    + " at the source, which has lost records");
+        }
+        if (row.logEndOffset() < row.sourceEndOffset()) {
+            return Optional.of("has a lag of " + row.lagRecords() + (row.lagRecords() == 1 ? " record" : " records")
+                    + (row.error().isEmpty() ? "" : ": " + row.error()));
+        }
+        if (row.mirroredEndOffset() < row.sourceEndOffset())
+            return Optional.of("has records that its in-sync replicas have not acknowledged yet");
+        if (row.openTransactions() > 0) {
+            return Optional.of("has " + row.openTransactions() + " open transaction"
+                    + (row.openTransactions() == 1 ? "" : "s") + "; commit or abort at the source");
+        }
+        return Optional.empty();
+    }
+
+    private static boolean hasMoved(long before, long after) {
+        return before != UNKNOWN && after != UNKNOWN && before != after;
+    }
+
+    private static Optional<String> summary(List<String> problems) {
+        if (problems.size() <= 1) return problems.stream().findFirst();
+        return Optional.of(problems.getFirst() + " (and " + (problems.size() - 1) + " more partition"
+                + (problems.size() == 2 ? ")" : "s)"));
+    }
+}

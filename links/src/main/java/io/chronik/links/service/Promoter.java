@@ -1,0 +1,114 @@
+package io.chronik.links.service;
+
+import io.chronik.admin.link.LinkRequest.PromoteLink;
+import io.chronik.admin.link.Promotion;
+import io.chronik.admin.link.SkippedTopic;
+import io.chronik.links.control.Countdown;
+import io.chronik.links.control.LinkChange;
+import io.chronik.links.control.LinkChanges;
+import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.control.PromotionCheck;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.links.LinkDefinitions;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSync.Problem;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
+import io.chronik.server.feature.ClusterContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+
+/// Serves one request to promote topics. It checks that they are ready, begins their promotion, and waits for the
+/// link's supervisor to end it. It keeps no state that a repeated request would need.
+record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLink request) {
+    /// Far more than it takes, but below the client's timeout.
+    private static final long COMPLETION_MS = 20_000;
+
+    /// Blocks.
+    Promotion promote() {
+        Link link = LinkDefinitions.existing(image(), request.name());
+        List<Mirror> mirrors = LinkChanges.selected(image(), link.name(), request.topics());
+        boolean isWholeLink = request.topics().isEmpty();
+        if (!request.force()) {
+            List<SkippedTopic> obstacles =
+                    new PromotionReadiness(image(), link, progress).obstacles(mirrors, isWholeLink);
+            if (!obstacles.isEmpty()) return new Promotion(link.name(), promoted(mirrors), obstacles, List.of());
+        }
+        List<Uuid> topicIds = mirrors.stream().map(Mirror::topicId).toList();
+        LinkChanges.DECISION.await(cluster.metadata(), new LinkChange.BeginPromotion(topicIds, request.force()));
+        ClusterImage ended = awaitEnd(mirrors);
+        List<Mirror> now = current(ended, mirrors);
+        List<SkippedTopic> notPromoted = now.stream()
+                .filter(Mirror::isReadOnly)
+                .map(mirror -> new SkippedTopic(mirror.topic(), whyNotPromoted(ended, mirror)))
+                .toList();
+        if (isWholeLink && notPromoted.isEmpty()) notPromoted = promoteLink(link);
+        LeaderBarrier.await(cluster, now);
+        return new Promotion(link.name(), promoted(now), notPromoted, warnings(ended, mirrors));
+    }
+
+    private ClusterImage awaitEnd(List<Mirror> mirrors) {
+        Countdown patience = Countdown.ofMs(COMPLETION_MS);
+        ClusterImage image;
+        do {
+            image = image();
+        } while (current(image, mirrors).stream().anyMatch(mirror -> mirror.state() instanceof MirrorState.Promoting)
+                && patience.pause());
+        return image;
+    }
+
+    /// Returns the topics that the link has begun to mirror in the meantime.
+    private List<SkippedTopic> promoteLink(Link link) {
+        LinkChanges.DECISION.await(cluster.metadata(), new LinkChange.PromoteLink(link.name()));
+        return LinkChanges.selected(image(), link.name(), List.of()).stream()
+                .filter(Mirror::isReadOnly)
+                .map(mirror -> new SkippedTopic(mirror.topic(), "it is new at the source; run the command again"))
+                .toList();
+    }
+
+    private static String whyNotPromoted(ClusterImage image, Mirror mirror) {
+        return switch (mirror.state()) {
+            case MirrorState.Promoting _ -> "its promotion is still in progress; run the command again to wait for it";
+            case MirrorState.Failed(String cause) -> PromotionReadiness.ofFailed(cause);
+            case MirrorState.Mirroring _, MirrorState.Paused _, MirrorState.Promoted _ ->
+                image.links().syncOf(mirror.link()).problems().stream()
+                        .filter(problem -> problem.text().startsWith(PromotionCheck.CANCELLED))
+                        .max(Comparator.comparing(problem -> problem.topic().equals(mirror.topic())))
+                        .map(problem -> problem.topic().equals(mirror.topic()) ? problem.text() : problem.describe())
+                        .orElse("its promotion was cancelled, because something would have been lost; run the command"
+                                + " again");
+        };
+    }
+
+    /// `before` are the mirrors as they were when the request arrived.
+    private List<String> warnings(ClusterImage image, List<Mirror> before) {
+        List<String> warnings = new ArrayList<>();
+        for (Mirror mirror : before) {
+            if (request.force() && mirror.state() instanceof MirrorState.Failed(String cause))
+                warnings.add("Topic " + mirror.topic() + " had failed, so more may be lost than is shown: " + cause);
+        }
+        image.links().syncOf(request.name()).problems().stream()
+                .filter(problem -> !problem.text().startsWith(PromotionCheck.CANCELLED))
+                .map(Problem::describe)
+                .forEach(warnings::add);
+        return warnings;
+    }
+
+    private static List<Promotion.Topic> promoted(List<Mirror> mirrors) {
+        return mirrors.stream()
+                .flatMap(mirror -> LinkViews.promotion(mirror).stream())
+                .toList();
+    }
+
+    private static List<Mirror> current(ClusterImage image, List<Mirror> mirrors) {
+        return mirrors.stream()
+                .flatMap(mirror -> image.links().mirror(mirror.topicId()).stream())
+                .toList();
+    }
+
+    private ClusterImage image() {
+        return cluster.metadata().image();
+    }
+}

@@ -1,0 +1,122 @@
+package io.chronik.links.supervisor;
+
+import io.chronik.links.survey.SourceConnection;
+import io.chronik.links.survey.SourceGroups;
+import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.link.LinkSync.Problem;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/// Copies the committed offsets of the source's groups for a link's partitions. A group that has ever had a member
+/// here is left alone, and [OffsetCopy] decides for the others. One thread uses it.
+final class GroupOffsetSync {
+    /// Where the source's records end in a partition here.
+    record End(long offset, boolean isPromoted) {}
+
+    private record GroupPartition(String group, TopicPartition partition) {}
+
+    private final LocalGroups local;
+    private final Map<GroupPartition, Long> lastSynced = new HashMap<>();
+
+    GroupOffsetSync(LocalGroups local) {
+        this.local = local;
+    }
+
+    /// Blocks, and returns the problems of single groups.
+    ///
+    /// @throws io.chronik.links.survey.SourceProblem if the source's offsets cannot be read
+    /// @throws io.chronik.admin.Failure if those of this cluster cannot be read or written
+    List<Problem> copy(SourceConnection source, Map<TopicPartition, End> ends) {
+        if (ends.isEmpty()) return List.of();
+        SourceGroups reader = new SourceGroups(source);
+        List<String> groups = reader.consumerGroups();
+        var offsets = reader.offsets(groups, false);
+        List<Problem> problems = new ArrayList<>();
+        List<String> denied =
+                groups.stream().filter(group -> !offsets.containsKey(group)).toList();
+        if (!denied.isEmpty()) problems.add(ofGroups(denied, SourceGroups.UNREADABLE));
+        lastSynced.keySet().removeIf(known -> !offsets.containsKey(known.group()));
+        SortedSet<String> behind = commit(clamped(offsets, ends), ends);
+        if (!behind.isEmpty()) {
+            problems.add(ofGroups(
+                    behind,
+                    "The offsets are no longer copied, because the group has been used here, but it is further ahead at"
+                            + " the source. To copy them again, delete the group here."));
+        }
+        return problems;
+    }
+
+    /// A group whose offset for one of `partitions` is part of a transaction that has not ended at the source.
+    Optional<String> groupInTransaction(SourceConnection source, Set<TopicPartition> partitions) {
+        SourceGroups reader = new SourceGroups(source);
+        List<String> groups = reader.consumerGroups();
+        var all = reader.offsets(groups, false);
+        var stable = reader.offsets(groups, true);
+        return groups.stream()
+                .filter(group -> all.getOrDefault(group, Map.of()).keySet().stream()
+                        .filter(partitions::contains)
+                        .anyMatch(partition ->
+                                !stable.getOrDefault(group, Map.of()).containsKey(partition)))
+                .findFirst();
+    }
+
+    /// The source's leader epochs mean nothing here, so they are dropped.
+    private static Map<String, Map<TopicPartition, OffsetAndMetadata>> clamped(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets, Map<TopicPartition, End> ends) {
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> targets = new HashMap<>();
+        offsets.forEach((group, ofGroup) -> ofGroup.forEach((partition, committed) -> {
+            End end = ends.get(partition);
+            if (end == null || committed == null) return;
+            long offset = Math.min(committed.offset(), end.offset());
+            targets.computeIfAbsent(group, _ -> new HashMap<>())
+                    .put(partition, new OffsetAndMetadata(offset, committed.metadata()));
+        }));
+        return targets;
+    }
+
+    /// Returns the groups that keep an offset below the source's.
+    private SortedSet<String> commit(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> targets, Map<TopicPartition, End> ends) {
+        SortedSet<String> behind = new TreeSet<>();
+        if (targets.isEmpty()) return behind;
+        Set<String> active = local.everActive();
+        var present = local.offsets(targets.keySet());
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new HashMap<>();
+        targets.forEach((group, ofGroup) -> ofGroup.forEach((partition, target) -> {
+            GroupPartition key = new GroupPartition(group, partition);
+            OffsetAndMetadata here = present.getOrDefault(group, Map.of()).get(partition);
+            boolean isPromoted = ends.getOrDefault(partition, new End(0, true)).isPromoted();
+            OffsetCopy action = active.contains(group)
+                    ? OffsetCopy.KEEP
+                    : OffsetCopy.decide(target.offset(), here, lastSynced.get(key), isPromoted);
+            switch (action) {
+                case COMMIT -> {
+                    // Forgotten until the commit has succeeded, because one that fails may still take effect.
+                    lastSynced.remove(key);
+                    commits.computeIfAbsent(group, _ -> new HashMap<>()).put(partition, target);
+                }
+                case IN_SYNC -> lastSynced.put(key, target.offset());
+                case KEEP -> {
+                    if (!isPromoted && (here == null ? 0 : here.offset()) < target.offset()) behind.add(group);
+                }
+            }
+        }));
+        local.commit(commits);
+        commits.forEach((group, ofGroup) -> ofGroup.forEach(
+                (partition, target) -> lastSynced.put(new GroupPartition(group, partition), target.offset())));
+        return behind;
+    }
+
+    private static Problem ofGroups(Collection<String> groups, String text) {
+        return Problem.ofLink((groups.size() == 1 ? "Group " : "Groups ") + Names.some(groups) + ": " + text);
+    }
+}

@@ -1,0 +1,65 @@
+package io.chronik.links.supervisor;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.LinkCommand;
+import io.chronik.metadata.link.LinkSync.Problem;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/// What the last attempt at each of a supervisor's jobs ran into. It is kept in the metadata, so that any node can
+/// report it. A text must not change while its cause stays the same, or every attempt would write to the log.
+final class LinkProblems {
+    private static final int MAX_PER_JOB = 10;
+    private static final int MAX_CHARS = 600;
+
+    /// In the order in which problems are shown.
+    enum Job {
+        SOURCE,
+        PROMOTION,
+        GROWTH,
+        TOPICS,
+        CONFIGS,
+        GROUPS,
+        ACLS,
+        QUOTAS
+    }
+
+    private final Map<Job, List<Problem>> byJob = new EnumMap<>(Job.class);
+
+    void set(Job job, List<Problem> problems) {
+        List<Problem> kept = new ArrayList<>();
+        problems.stream().limit(MAX_PER_JOB).map(LinkProblems::shortened).forEach(kept::add);
+        if (problems.size() > MAX_PER_JOB)
+            kept.add(Problem.ofLink("There are " + (problems.size() - MAX_PER_JOB) + " more problems of this kind."));
+        byJob.put(job, kept);
+    }
+
+    void setTexts(Job job, List<String> problems) {
+        set(job, problems.stream().map(Problem::ofLink).toList());
+    }
+
+    void clear(Job... jobs) {
+        for (Job job : jobs) byJob.remove(job);
+    }
+
+    List<Problem> all() {
+        return byJob.values().stream().flatMap(List::stream).toList();
+    }
+
+    /// Empty if the metadata has `problems` already.
+    static List<Command> commands(ClusterImage image, String link, List<Problem> problems) {
+        return image.links().syncOf(link).problems().equals(problems)
+                ? List.of()
+                : List.of(new LinkCommand.SetLinkProblems(link, problems));
+    }
+
+    /// The text may hold names from the source, and health findings are separated by line ends.
+    private static Problem shortened(Problem problem) {
+        String line = problem.text().replaceAll("\\p{Cc}", " ");
+        int end = line.offsetByCodePoints(0, Math.min(MAX_CHARS, line.codePointCount(0, line.length())));
+        return new Problem(problem.topic(), end == line.length() ? line : line.substring(0, end) + "...");
+    }
+}

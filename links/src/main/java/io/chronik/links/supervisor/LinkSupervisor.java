@@ -1,0 +1,159 @@
+package io.chronik.links.supervisor;
+
+import io.chronik.links.control.Countdown;
+import io.chronik.links.control.LinkSpecs;
+import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.source.SourceConfig;
+import io.chronik.links.supervisor.LinkProblems.Job;
+import io.chronik.links.survey.SourceConnection;
+import io.chronik.links.survey.SourceProblem;
+import io.chronik.metadata.controller.links.MirrorTransitions;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSync.Problem;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
+import io.chronik.server.feature.ClusterContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Looks after one link while this node is the controller. It completes promotions, and in between follows the source.
+/// Being the only one that copies the link's group offsets, it cannot overwrite the last copy with an older one. One
+/// thread uses it.
+final class LinkSupervisor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LinkSupervisor.class);
+
+    private static final int ROUNDS_PER_FULL_ROUND = 5;
+    /// The pause after a round is this many times as long as the round, which limits the load on a large source.
+    private static final int PAUSE_PER_ROUND_TIME = 3;
+    /// Likewise in intervals. It is also the pause of a promoted link whose source is gone.
+    private static final int MAX_PAUSE_INTERVALS = 10;
+
+    private final ClusterContext cluster;
+    private final long intervalMs;
+    private final LinkProblems problems = new LinkProblems();
+    private final LocalGroups localGroups;
+    private final SourceFollower follower;
+    private final PromotionCompleter promotions;
+    private @Nullable SourceConnection connection;
+    private @Nullable Link followed;
+    private Countdown nextRound = Countdown.ofMs(0);
+    private int roundsSinceFull;
+
+    LinkSupervisor(ClusterContext cluster, MirrorProgressReader progress) {
+        this.cluster = cluster;
+        this.intervalMs = cluster.node().config().settings().number("chronik.link.sync.interval.ms");
+        this.localGroups = new LocalGroups(cluster.client());
+        GroupOffsetSync groups = new GroupOffsetSync(localGroups);
+        this.follower = new SourceFollower(progress, problems, groups);
+        this.promotions = new PromotionCompleter(progress, problems, groups, follower);
+    }
+
+    /// Does what is due for `link`, and returns when there is more to do unless the link changes. Blocks.
+    Countdown work(Link link) {
+        LinkDecisions decisions = new LinkDecisions(cluster, link);
+        if (!link.equals(followed)) {
+            followed = link;
+            roundsSinceFull = 0;
+            nextRound = Countdown.ofMs(0);
+        }
+        try {
+            completePromotions(decisions);
+            if (nextRound.isOver()) round(decisions);
+            return nextRound;
+        } catch (CancellationException _) {
+            return Countdown.ofMs(0);
+        }
+    }
+
+    private void completePromotions(LinkDecisions decisions) {
+        Link link = decisions.link();
+        List<Mirror> forced = promoting(link, true);
+        if (!forced.isEmpty()) promotions.force(() -> connect(link, () -> false), decisions, forced);
+        List<Mirror> unforced = promoting(link, false);
+        if (!unforced.isEmpty()) {
+            promotions.completeIfLossless(
+                    () -> connect(link, () -> !promoting(link, true).isEmpty()), decisions, unforced);
+            // The node that waits for the promotion must get to see why it was cancelled.
+            nextRound = Countdown.ofMs(Math.max(intervalMs, 1_000));
+        }
+    }
+
+    private void round(LinkDecisions decisions) {
+        Link link = decisions.link();
+        long startNs = System.nanoTime();
+        long pauseMs = intervalMs;
+        problems.clear(Job.SOURCE, Job.PROMOTION);
+        try {
+            if (link.state() == Link.State.PAUSED) problems.clear(Job.values());
+            else follower.round(connect(link, () -> isOutdated(link)), decisions, roundsSinceFull == 0);
+            roundsSinceFull = (roundsSinceFull + 1) % ROUNDS_PER_FULL_ROUND;
+            long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+            pauseMs = Math.clamp(tookMs * PAUSE_PER_ROUND_TIME, intervalMs, intervalMs * MAX_PAUSE_INTERVALS);
+        } catch (SourceProblem problem) {
+            // The client remembers a failed authentication. After a timeout it knows brokers that are worth keeping.
+            if (problem.kind() != SourceProblem.Kind.TIMEOUT) disconnect();
+            if (link.state() == Link.State.PROMOTED) pauseMs = intervalMs * MAX_PAUSE_INTERVALS;
+            else problems.setTexts(Job.SOURCE, List.of(problem.text()));
+        }
+        nextRound = Countdown.ofMs(pauseMs);
+        publishProblems(decisions);
+    }
+
+    private void publishProblems(LinkDecisions decisions) {
+        String link = decisions.link().name();
+        List<Problem> now = problems.all();
+        List<Problem> before = cluster.metadata().image().links().syncOf(link).problems();
+        if (now.equals(before)) return;
+        decisions.commit(context -> LinkProblems.commands(context.newest(), link, now));
+        for (Problem problem : now) {
+            if (before.contains(problem)) continue;
+            LOG.atWarn()
+                    .addKeyValue("link", link)
+                    .addKeyValue("problem", problem.describe())
+                    .log("a cluster link needs attention");
+        }
+    }
+
+    /// A round gives way to a promotion or a new definition, because it may be waiting for a source that is gone.
+    private boolean isOutdated(Link link) {
+        var links = cluster.metadata().image().links();
+        return !links.link(link.name()).equals(Optional.of(link))
+                || cluster.metadata().controllerId() != cluster.nodeId()
+                || links.mirrors().values().stream()
+                        .anyMatch(mirror -> mirror.state() instanceof MirrorState.Promoting
+                                && mirror.link().equals(link.name()));
+    }
+
+    private List<Mirror> promoting(Link link, boolean forced) {
+        return MirrorTransitions.liveMirrors(cluster.metadata().image(), link.name()).stream()
+                .filter(mirror -> mirror.state().equals(new MirrorState.Promoting(forced)))
+                .toList();
+    }
+
+    private SourceConnection connect(Link link, BooleanSupplier isCancelled) {
+        SourceConfig config = LinkSpecs.sourceConfig(link);
+        if (connection == null || !connection.config().equals(config)) {
+            disconnect();
+            connection = new SourceConnection(config, link.name());
+        }
+        connection.cancelWhen(isCancelled);
+        return connection;
+    }
+
+    private void disconnect() {
+        if (connection != null) connection.close();
+        connection = null;
+    }
+
+    @Override
+    public void close() {
+        disconnect();
+        localGroups.close();
+    }
+}

@@ -1,0 +1,79 @@
+package io.chronik.links.supervisor;
+
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.Failure;
+import io.chronik.links.survey.SourceGroups;
+import io.chronik.server.impersonation.Impersonation;
+import io.chronik.server.impersonation.InternalClient;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
+import org.jspecify.annotations.Nullable;
+
+/// The groups of this cluster, as a client sees them. The methods block, and throw `Failure`. One thread uses it.
+final class LocalGroups implements AutoCloseable {
+    private final InternalClient client;
+    private Map<String, Object> properties = Map.of();
+    private @Nullable Admin admin;
+
+    LocalGroups(InternalClient client) {
+        this.client = client;
+    }
+
+    /// The groups that have members or have ever had one. Such a group keeps its protocol when it becomes empty,
+    /// whereas one that only got offsets has none.
+    Set<String> everActive() {
+        return AdminResults.await(admin().listGroups().all()).stream()
+                .filter(group -> !group.isSimpleConsumerGroup())
+                .map(GroupListing::groupId)
+                .collect(Collectors.toSet());
+    }
+
+    Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets(Collection<String> groups) {
+        return AdminResults.await(admin().listConsumerGroupOffsets(SourceGroups.allPartitionsOf(groups))
+                .all());
+    }
+
+    /// Returns when all commits have ended, even if one fails. The coordinator rejects the commit for a group that
+    /// has just got a member, which is no failure.
+    void commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets) {
+        Map<String, Future<Void>> commits = new HashMap<>();
+        offsets.forEach((group, ofGroup) -> commits.put(
+                group, admin().alterConsumerGroupOffsets(group, ofGroup).all()));
+        Failure first = null;
+        for (Future<Void> commit : commits.values()) {
+            try {
+                AdminResults.await(commit);
+            } catch (Failure failure) {
+                if (first == null && !(failure.getCause() instanceof UnknownMemberIdException)) first = failure;
+            }
+        }
+        if (first != null) throw first;
+    }
+
+    /// The properties change when the cluster begins to require TLS.
+    private Admin admin() {
+        Map<String, Object> current = client.clientProperties(Impersonation.OF_NODE);
+        if (admin == null || !current.equals(properties)) {
+            close();
+            properties = current;
+            admin = Admin.create(current);
+        }
+        return admin;
+    }
+
+    @Override
+    public void close() {
+        if (admin != null) admin.close(Duration.ZERO);
+        admin = null;
+    }
+}

@@ -1,0 +1,173 @@
+package io.chronik.links.supervisor;
+
+import io.chronik.admin.Failure;
+import io.chronik.links.control.Countdown;
+import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.control.MirrorProgressReader.Rows;
+import io.chronik.links.control.PromotionCheck;
+import io.chronik.links.progress.PartitionProgress;
+import io.chronik.links.supervisor.LinkProblems.Job;
+import io.chronik.links.survey.SourceConnection;
+import io.chronik.links.survey.SourceProblem;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.controller.links.MirrorTransitions;
+import io.chronik.metadata.controller.links.SourceTopic;
+import io.chronik.metadata.link.Cutover;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSync.Problem;
+import io.chronik.metadata.link.Mirror;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Ends the promotions that an operator has begun: it waits for the leaders to stop copying, copies group offsets and
+/// settings a last time, and compares both sides. All that it needs is in the metadata, so after a crash the next
+/// supervisor starts over. The methods block. One thread uses it.
+final class PromotionCompleter {
+    /// Long enough for a leader that has just died to be replaced.
+    private static final long SETTLE_MS = 6_000;
+    /// How long a forced promotion tries to read from the source.
+    private static final long FORCED_READ_MS = 2_000;
+
+    private final MirrorProgressReader progress;
+    private final LinkProblems problems;
+    private final GroupOffsetSync groups;
+    private final SourceFollower follower;
+
+    PromotionCompleter(
+            MirrorProgressReader progress, LinkProblems problems, GroupOffsetSync groups, SourceFollower follower) {
+        this.progress = progress;
+        this.problems = problems;
+        this.groups = groups;
+        this.follower = follower;
+    }
+
+    /// Promotes all of `mirrors` if nothing is lost. Otherwise all go back to mirroring, and the link's problems say
+    /// why.
+    void completeIfLossless(Supplier<SourceConnection> source, LinkDecisions decisions, List<Mirror> mirrors) {
+        Rows settled = awaitSettled(mirrors);
+        List<Problem> obstacles;
+        try {
+            obstacles = obstacles(source.get(), decisions, mirrors, settled);
+        } catch (SourceProblem problem) {
+            obstacles = List.of(Problem.ofLink(problem.text()));
+        } catch (Failure failure) {
+            obstacles = List.of(Problem.ofLink("the group offsets cannot be committed here: " + failure.getMessage()));
+        }
+        if (obstacles.isEmpty()) {
+            Rows probed = progress.probe(mirrors);
+            obstacles = check(mirrors, mirror -> PromotionCheck.ofPartitions(probed.of(mirror)));
+            if (obstacles.isEmpty()) {
+                complete(decisions, mirrors, mirror -> cutovers(probed.of(mirror), probed.of(mirror)));
+                return;
+            }
+        }
+        cancel(decisions, mirrors, obstacles);
+    }
+
+    /// Promotes `mirrors` with whatever they have. The source is used as far as it responds.
+    void force(Supplier<SourceConnection> source, LinkDecisions decisions, List<Mirror> mirrors) {
+        Rows settled = awaitSettled(mirrors);
+        Rows probed = progress.probe(mirrors);
+        boolean responds = probed.byTopicId().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(row -> row.sourceEndOffset() != PartitionProgress.UNKNOWN);
+        if (responds) copyWhatIsLeft(source, decisions, mirrors, settled);
+        complete(decisions, mirrors, mirror -> cutovers(settled.of(mirror), probed.of(mirror)));
+    }
+
+    private List<Problem> obstacles(
+            SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors, Rows settled) {
+        Map<String, SourceTopic> topics = SourceFollower.readTopics(source, decisions);
+        List<Problem> obstacles = check(mirrors, mirror -> {
+            List<PartitionProgress> rows = settled.of(mirror);
+            return PromotionCheck.isSettled(rows)
+                    ? PromotionCheck.ofTopic(mirror, rows.size(), topics.get(mirror.topic()))
+                    : Optional.of("a leader in this cluster is unavailable, or still waiting for its replicas");
+        });
+        if (!obstacles.isEmpty()) return obstacles;
+        follower.followSettings(source, decisions, topics);
+        if (!decisions.link().synced().contains(Link.Synced.GROUPS)) return List.of();
+        var ends = SourceFollower.ends(mirrors, settled);
+        Optional<String> group = groups.groupInTransaction(source, ends.keySet());
+        if (group.isPresent())
+            return List.of(Problem.ofLink("the group " + group.get() + " has offsets in an open transaction"));
+        problems.set(Job.GROUPS, groups.copy(source, ends));
+        return List.of();
+    }
+
+    private void copyWhatIsLeft(
+            Supplier<SourceConnection> connection, LinkDecisions decisions, List<Mirror> mirrors, Rows settled) {
+        try {
+            SourceConnection source = connection.get();
+            source.cancelWhen(Countdown.ofMs(FORCED_READ_MS)::isOver);
+            Map<String, SourceTopic> topics = SourceFollower.readTopics(source, decisions);
+            List<Mirror> same = mirrors.stream()
+                    .filter(mirror -> SourceFollower.isSameTopic(mirror, topics))
+                    .toList();
+            if (decisions.link().synced().contains(Link.Synced.GROUPS))
+                problems.set(Job.GROUPS, groups.copy(source, SourceFollower.ends(same, settled)));
+            follower.followSettings(source, decisions, topics);
+        } catch (SourceProblem | Failure | CancellationException _) {
+            problems.setTexts(
+                    Job.GROUPS, List.of("Group offsets may not have been copied a last time before the promotion."));
+        }
+    }
+
+    private Rows awaitSettled(List<Mirror> mirrors) {
+        Countdown patience = Countdown.ofMs(SETTLE_MS);
+        Rows rows;
+        do {
+            rows = progress.read(mirrors);
+        } while (!rows.byTopicId().values().stream().allMatch(PromotionCheck::isSettled) && patience.pause());
+        return rows;
+    }
+
+    private static List<Problem> check(List<Mirror> mirrors, Function<Mirror, Optional<String>> check) {
+        return mirrors.stream()
+                .flatMap(mirror -> check.apply(mirror).map(text -> new Problem(mirror.topic(), text)).stream())
+                .toList();
+    }
+
+    private static List<Cutover> cutovers(List<PartitionProgress> settled, List<PartitionProgress> probed) {
+        List<Cutover> cutovers = new ArrayList<>();
+        for (int i = 0; i < Math.min(settled.size(), probed.size()); i++)
+            cutovers.add(PromotionCheck.cutover(settled.get(i), probed.get(i).sourceEndOffset()));
+        return cutovers;
+    }
+
+    private void complete(LinkDecisions decisions, List<Mirror> mirrors, Function<Mirror, List<Cutover>> cutovers) {
+        long nowMs = System.currentTimeMillis();
+        commit(
+                decisions,
+                mirrors,
+                (image, mirror) ->
+                        MirrorTransitions.completePromotion(image, mirror.topicId(), cutovers.apply(mirror), nowMs));
+    }
+
+    private void cancel(LinkDecisions decisions, List<Mirror> mirrors, List<Problem> obstacles) {
+        problems.set(
+                Job.PROMOTION,
+                obstacles.stream()
+                        .map(obstacle -> new Problem(obstacle.topic(), PromotionCheck.CANCELLED + obstacle.text()))
+                        .toList());
+        commit(decisions, mirrors, (image, mirror) -> MirrorTransitions.cancelPromotion(image, mirror.topicId()));
+    }
+
+    /// The problems come first, so that whoever sees the new states also sees their explanation.
+    private void commit(
+            LinkDecisions decisions, List<Mirror> mirrors, BiFunction<ClusterImage, Mirror, List<Command>> transition) {
+        List<Problem> all = problems.all();
+        decisions.commit(context -> Stream.concat(
+                        LinkProblems.commands(context.newest(), decisions.link().name(), all).stream(),
+                        mirrors.stream().flatMap(mirror -> transition.apply(context.newest(), mirror).stream()))
+                .toList());
+    }
+}

@@ -1,0 +1,157 @@
+package io.chronik.links.supervisor;
+
+import io.chronik.admin.Failure;
+import io.chronik.links.control.LinkSpecs;
+import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.progress.PartitionProgress;
+import io.chronik.links.supervisor.GroupOffsetSync.End;
+import io.chronik.links.supervisor.LinkProblems.Job;
+import io.chronik.links.survey.SourceConnection;
+import io.chronik.links.survey.SourceProblem;
+import io.chronik.links.survey.SourceSecurity;
+import io.chronik.links.survey.SourceTopics;
+import io.chronik.metadata.controller.links.AclSync;
+import io.chronik.metadata.controller.links.MirrorTransitions;
+import io.chronik.metadata.controller.links.QuotaSync;
+import io.chronik.metadata.controller.links.SourceTopic;
+import io.chronik.metadata.link.Cutover;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSync.Problem;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/// Makes this cluster follow one link's source in everything but records, one round at a time. The methods block.
+/// One thread uses it.
+final class SourceFollower {
+    private final MirrorProgressReader progress;
+    private final LinkProblems problems;
+    private final GroupOffsetSync groups;
+    private final TopicSync topicSync;
+
+    SourceFollower(MirrorProgressReader progress, LinkProblems problems, GroupOffsetSync groups) {
+        this.progress = progress;
+        this.problems = problems;
+        this.groups = groups;
+        this.topicSync = new TopicSync(problems);
+    }
+
+    /// The topics that the link selects or has mirrored.
+    ///
+    /// @throws SourceProblem if the source cannot be read, or is another cluster
+    static Map<String, SourceTopic> readTopics(SourceConnection source, LinkDecisions decisions) {
+        source.checkCluster(decisions.link().source().clusterId());
+        Set<String> mirrored = mirrors(decisions).stream().map(Mirror::topic).collect(Collectors.toSet());
+        return new SourceTopics(source)
+                .read(LinkSpecs.selection(decisions.link()).or(mirrored::contains));
+    }
+
+    /// Only a `full` round follows what rarely changes: configs, ACLs and quotas.
+    ///
+    /// @throws SourceProblem if the source's topics cannot be read. Other failures are recorded as problems.
+    void round(SourceConnection source, LinkDecisions decisions, boolean full) {
+        Map<String, SourceTopic> topics = readTopics(source, decisions);
+        boolean isActive = decisions.link().state() == Link.State.ACTIVE;
+        if (isActive) {
+            topicSync.follow(source, decisions, topics, full);
+            topicSync.failOrphans(decisions, topics);
+        } else {
+            problems.clear(Job.TOPICS, Job.CONFIGS, Job.ACLS, Job.QUOTAS);
+        }
+        List<Mirror> mirrors = mirrors(decisions).stream()
+                .filter(mirror -> isSameTopic(mirror, topics))
+                .toList();
+        List<Mirror> followed = mirrors.stream()
+                .filter(mirror -> mirror.state() instanceof MirrorState.Mirroring || !mirror.isReadOnly())
+                .toList();
+        sync(decisions, Link.Synced.GROUPS, Job.GROUPS, "Group offsets", () -> {
+            var rows =
+                    progress.read(followed.stream().filter(Mirror::isReadOnly).toList());
+            return groups.copy(source, ends(followed, rows));
+        });
+        if (full && isActive) followSecurity(source, decisions);
+        if (full) problems.set(Job.GROWTH, SourceGrowth.sincePromotion(source, mirrors, topics));
+    }
+
+    /// What a promotion copies a last time, besides group offsets.
+    void followSettings(SourceConnection source, LinkDecisions decisions, Map<String, SourceTopic> topics) {
+        topicSync.follow(source, decisions, topics, true);
+        if (decisions.link().state() == Link.State.ACTIVE) followSecurity(source, decisions);
+    }
+
+    static boolean isSameTopic(Mirror mirror, Map<String, SourceTopic> topics) {
+        SourceTopic source = topics.get(mirror.topic());
+        return source != null && source.hasId(mirror.sourceTopicId());
+    }
+
+    /// Leaves out the partitions whose end is unknown.
+    static Map<TopicPartition, End> ends(List<Mirror> mirrors, MirrorProgressReader.Rows rows) {
+        Map<TopicPartition, End> ends = new HashMap<>();
+        for (Mirror mirror : mirrors) {
+            List<Long> offsets = mirror.state() instanceof MirrorState.Promoted promoted
+                    ? promoted.partitions().stream().map(Cutover::endOffset).toList()
+                    : rows.of(mirror).stream()
+                            .map(PartitionProgress::mirroredEndOffset)
+                            .toList();
+            for (int i = 0; i < offsets.size(); i++) {
+                if (offsets.get(i) >= 0)
+                    ends.put(new TopicPartition(mirror.topic(), i), new End(offsets.get(i), !mirror.isReadOnly()));
+            }
+        }
+        return ends;
+    }
+
+    private void followSecurity(SourceConnection source, LinkDecisions decisions) {
+        SourceSecurity security = new SourceSecurity(source);
+        String link = decisions.link().name();
+        sync(
+                decisions,
+                Link.Synced.ACLS,
+                Job.ACLS,
+                "ACLs",
+                () -> ofLink(security.acls()
+                        .map(acls -> decisions.decide(
+                                context -> AclSync.follow(context.newest(), link, acls, context.settings())))
+                        .orElse(List.of())));
+        sync(
+                decisions,
+                Link.Synced.QUOTAS,
+                Job.QUOTAS,
+                "Quotas",
+                () -> ofLink(security.quotas()
+                        .map(quotas -> decisions.decide(context -> QuotaSync.follow(
+                                context.newest(),
+                                link,
+                                quotas,
+                                context.settings().memory())))
+                        .orElse(List.of())));
+    }
+
+    private void sync(LinkDecisions decisions, Link.Synced part, Job job, String what, Supplier<List<Problem>> work) {
+        try {
+            problems.set(job, decisions.link().synced().contains(part) ? work.get() : List.of());
+        } catch (SourceProblem problem) {
+            problems.setTexts(job, List.of(what + " are not copied: " + problem.text()));
+        } catch (Failure _) {
+            problems.setTexts(
+                    job,
+                    List.of(what + " are not copied, because a group coordinator of this cluster is"
+                            + " unavailable or rejects them."));
+        }
+    }
+
+    private static List<Problem> ofLink(List<String> texts) {
+        return texts.stream().map(Problem::ofLink).toList();
+    }
+
+    private static List<Mirror> mirrors(LinkDecisions decisions) {
+        return MirrorTransitions.liveMirrors(
+                decisions.cluster().metadata().image(), decisions.link().name());
+    }
+}

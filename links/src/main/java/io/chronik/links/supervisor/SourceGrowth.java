@@ -1,0 +1,53 @@
+package io.chronik.links.supervisor;
+
+import io.chronik.links.survey.SourceConnection;
+import io.chronik.links.survey.SourceTopics;
+import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.SourceTopic;
+import io.chronik.metadata.link.Cutover;
+import io.chronik.metadata.link.LinkSync.Problem;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.TopicPartition;
+
+/// Finds the records that the source has received for promoted topics, which means that a producer was left behind.
+final class SourceGrowth {
+    private SourceGrowth() {}
+
+    /// Blocks. `topics` must have the source topic of each of `mirrors`.
+    static List<Problem> sincePromotion(
+            SourceConnection source, List<Mirror> mirrors, Map<String, SourceTopic> topics) {
+        List<SourceTopic> promoted = mirrors.stream()
+                .filter(mirror -> !mirror.isReadOnly())
+                .map(mirror -> Objects.requireNonNull(topics.get(mirror.topic())))
+                .toList();
+        Map<TopicPartition, Long> ends = new SourceTopics(source).endOffsets(promoted);
+        List<Problem> problems = new ArrayList<>();
+        for (Mirror mirror : mirrors) {
+            if (!(mirror.state() instanceof MirrorState.Promoted state)) continue;
+            List<String> grown = grown(mirror.topic(), state.partitions(), ends);
+            if (grown.isEmpty()) continue;
+            problems.add(new Problem(
+                    mirror.topic(),
+                    "The source has grown since the promotion, and these records are not in this cluster: "
+                            + Names.some(grown) + ". Move the remaining producers here."));
+        }
+        return problems;
+    }
+
+    private static List<String> grown(String topic, List<Cutover> cutovers, Map<TopicPartition, Long> sourceEnds) {
+        List<String> grown = new ArrayList<>();
+        for (int i = 0; sourceEnds.containsKey(new TopicPartition(topic, i)); i++) {
+            long known = i < cutovers.size()
+                    ? Math.max(cutovers.get(i).endOffset(), cutovers.get(i).sourceEndOffset())
+                    : 0;
+            if (known >= 0 && sourceEnds.getOrDefault(new TopicPartition(topic, i), known) > known)
+                grown.add("partition " + i + " from offset " + known);
+        }
+        return grown;
+    }
+}

@@ -1,0 +1,98 @@
+package io.chronik.links.node;
+
+import static io.chronik.links.node.LocalCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.link.LinkClient;
+import io.chronik.admin.link.LinkSpec;
+import io.chronik.admin.link.LinkState;
+import io.chronik.admin.link.Promotion;
+import io.chronik.links.control.LinkChange;
+import io.chronik.links.control.LinkChanges;
+import io.chronik.server.Node;
+import io.chronik.server.controller.MetadataService;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A link in a cluster of three nodes, which loses first its controller and then its source.
+@Timeout(240)
+class LinkFailoverTest {
+    @Test
+    void theNextControllerTakesOverAndAForcedPromotionNeedsNoSource(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 3)) {
+            // Given a link that was created through a node that is not the controller
+            eventually(() -> assertThat(target.admin
+                            .describeMetadataQuorum()
+                            .quorumInfo()
+                            .get()
+                            .voters())
+                    .hasSize(3));
+            source.createTopic("early", 1, Map.of());
+            source.produce("early", 3);
+            Node controller = target.nodes().stream()
+                    .filter(LinkFailoverTest::isController)
+                    .findFirst()
+                    .orElseThrow();
+            Node other = target.nodes().stream()
+                    .filter(node -> !node.equals(controller))
+                    .findFirst()
+                    .orElseThrow();
+            try (LinkClient links = new LinkClient(Map.of("bootstrap.servers", LocalCluster.address(other)))) {
+                links.create("dr", LinkSpec.of(source.address(), Map.of()));
+                assertThatThrownBy(() -> links.pause("dr", List.of("typo"))).hasMessageContaining("matches 'typo'");
+                eventually(() -> assertThat(target.endOffset("early")).isEqualTo(3));
+
+                // When
+                target.stop(controller);
+                source.createTopic("late", 1, Map.of());
+                source.produce("late", 5);
+                source.commit("group", "late", new OffsetAndMetadata(4));
+
+                // Then
+                eventually(() -> assertThat(target.committed("group", "late")).isEqualTo(new OffsetAndMetadata(4)));
+                eventually(() -> assertThat(target.endOffset("late")).isEqualTo(5));
+                aPromotionThatWouldLoseRecordsIsTakenBack(source, target, links);
+
+                source.stop(source.nodes().getFirst());
+                Promotion forced = links.promote("dr", List.of("late"), true);
+                assertThat(forced.promoted().getFirst().partitions())
+                        .containsExactly(
+                                new Promotion.Partition(0, 5, Optional.empty(), Optional.empty(), Optional.of(0L), 0));
+                assertThat(target.produce("late", 1)).isEqualTo(5);
+            }
+        }
+    }
+
+    /// As if the node that began the promotion had died, and a producer had written in the meantime.
+    private static void aPromotionThatWouldLoseRecordsIsTakenBack(
+            LocalCluster source, LocalCluster target, LinkClient links) {
+        source.createTopic("behind", 1, Map.of());
+        eventually(() -> assertThat(target.endOffset("behind")).isZero());
+        links.pause("dr", List.of("behind"));
+        source.produce("behind", 1);
+        Uuid topicId = target.image().topic("behind").orElseThrow().id();
+
+        LinkChanges.DECISION.await(
+                metadata(target.nodes().getFirst()), new LinkChange.BeginPromotion(List.of(topicId), false));
+
+        eventually(() -> assertThat(target.endOffset("behind")).isEqualTo(1));
+        assertThat(links.list().getFirst().mirrors()).containsEntry("behind", LinkState.MIRRORING);
+    }
+
+    private static boolean isController(Node node) {
+        return metadata(node).controllerId() == node.context().cluster().nodeId();
+    }
+
+    private static MetadataService metadata(Node node) {
+        return node.context().cluster().metadata();
+    }
+}

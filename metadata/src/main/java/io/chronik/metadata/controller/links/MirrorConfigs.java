@@ -1,0 +1,98 @@
+package io.chronik.metadata.controller.links;
+
+import static org.apache.kafka.common.config.ConfigResource.Type.TOPIC;
+import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+import static org.apache.kafka.common.config.TopicConfig.RETENTION_MS_CONFIG;
+
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.config.ConfigKey;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.controller.configs.ConfigValueCheck;
+import io.chronik.metadata.controller.links.SourceTopic.Config;
+import io.chronik.metadata.controller.links.SourceTopic.Origin;
+import io.chronik.metadata.link.MirrorRules;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Translates the effective configs of a source topic into the configs of its mirror. A value that the source takes
+/// from its brokers or defaults becomes the mirror's own if this cluster's default differs. Otherwise a shorter
+/// default retention here would delete the records after the promotion.
+public final class MirrorConfigs {
+    public static final String UNREADABLE = "The topic's configs are not copied, because the link's user lacks the"
+            + " permission DescribeConfigs on it. A new mirror keeps its records for ever instead.";
+
+    private final ConfigCatalog catalog;
+    private final EffectiveConfig local;
+    private final Map<String, String> localDefaults = new HashMap<>();
+
+    public MirrorConfigs(ConfigCatalog catalog, EffectiveConfig local) {
+        this.catalog = catalog;
+        this.local = local;
+    }
+
+    /// The mirror's own values of the configs that [follow][MirrorRules#isFollowed] the source. If those of the source
+    /// are unknown, it keeps its records for ever.
+    public SortedMap<String, String> followed(SourceTopic topic) {
+        SortedMap<String, String> configs = new TreeMap<>();
+        if (topic.configs().isEmpty()) configs.put(RETENTION_MS_CONFIG, "-1");
+        for (Config config : topic.configs()) {
+            if (!MirrorRules.isFollowed(config.name()) || whyNotCopied(config).isPresent()) continue;
+            if (config.origin() == Origin.TOPIC || !config.value().equals(localDefault(config.name())))
+                configs.put(config.name(), config.value());
+        }
+        return configs;
+    }
+
+    /// The configs of a new mirror: the followed ones, and once, those that the topic sets of the others.
+    public SortedMap<String, String> initial(SourceTopic topic, int replicationFactor) {
+        SortedMap<String, String> configs = followed(topic);
+        for (Config config : topic.configs()) {
+            if (MirrorRules.isFollowed(config.name()) || whyNotCopied(config).isPresent()) continue;
+            if (config.name().equals(MIN_IN_SYNC_REPLICAS_CONFIG)) {
+                int wanted = Integer.parseInt(config.value().strip());
+                if (wanted > 1 || config.origin() == Origin.TOPIC)
+                    configs.put(config.name(), Integer.toString(minIsr(wanted, topic, replicationFactor)));
+            } else if (config.origin() == Origin.TOPIC) {
+                configs.put(config.name(), config.value());
+            }
+        }
+        return configs;
+    }
+
+    /// With fewer replicas, the mirror must stay writable with a replica down if the source does.
+    private static int minIsr(int wanted, SourceTopic topic, int replicationFactor) {
+        int spare = wanted < topic.replicationFactor() ? 1 : 0;
+        return Math.clamp(replicationFactor - spare, 1, wanted);
+    }
+
+    /// What someone has set at the source and the mirror does not get: the reason, by `name=value`.
+    public SortedMap<String, String> dropped(SourceTopic topic) {
+        SortedMap<String, String> dropped = new TreeMap<>();
+        for (Config config : topic.configs()) {
+            String usual = catalog.find(TOPIC, config.name())
+                    .map(ConfigKey::defaultValue)
+                    .orElse("");
+            if (config.origin() == Origin.DEFAULT || config.value().equals(usual)) continue;
+            whyNotCopied(config).ifPresent(reason -> dropped.put(config.name() + "=" + config.value(), reason));
+        }
+        return dropped;
+    }
+
+    private Optional<String> whyNotCopied(Config config) {
+        String name = config.name();
+        ConfigKey key = catalog.find(TOPIC, name).orElse(null);
+        if (key == null) return Optional.of("Chronik does not have this setting");
+        if (!key.honoured()) return Optional.of("it has no effect in Chronik");
+        if (name.endsWith(".throttled.replicas")) return Optional.of("it refers to the source's brokers");
+        if (name.startsWith("chronik.") && (name.contains(".schema.") || name.contains(".subject.")))
+            return Optional.of("it needs the source's schemas; import them, then set it here");
+        return ConfigValueCheck.problem(catalog, TOPIC, name, config.value());
+    }
+
+    private String localDefault(String name) {
+        return localDefaults.computeIfAbsent(name, _ -> local.valueIf(TOPIC, Map.of(), name));
+    }
+}

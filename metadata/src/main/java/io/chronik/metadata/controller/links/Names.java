@@ -1,0 +1,17 @@
+package io.chronik.metadata.controller.links;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/// Lists names in a message of bounded length.
+public final class Names {
+    private static final int SHOWN = 10;
+
+    private Names() {}
+
+    /// Such as `a, b and 3 more`.
+    public static String some(Collection<?> names) {
+        String shown = names.stream().limit(SHOWN).map(String::valueOf).collect(Collectors.joining(", "));
+        return names.size() <= SHOWN ? shown : shown + " and " + (names.size() - SHOWN) + " more";
+    }
+}
