@@ -342,6 +342,12 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void setMirror(boolean isMirror) {
         mirror = isMirror;
+        closeDeletedMirroredTransactions();
+    }
+
+    /// Not in a mirror, whose next abort marker must also cover what a replica with a lower start offset still has.
+    private void closeDeletedMirroredTransactions() {
+        if (!mirror) producers.closeMirroredBelow(extent.start());
     }
 
     @Override
@@ -362,6 +368,7 @@ final class SegmentedLog implements PartitionLog {
             throw LogFailure.of("start offset of " + id() + " not written", e);
         }
         context.damage().forgetBelow(newStartOffset);
+        closeDeletedMirroredTransactions();
         publish();
     }
 
@@ -458,6 +465,7 @@ final class SegmentedLog implements PartitionLog {
         synced.onTruncated(extent.end());
         compaction.onTruncated(extent.end());
         producers.onTruncated(extent.end(), new HeaderReplay(segments.all(), context.files()), lastAppendMs);
+        closeDeletedMirroredTransactions();
         publish();
         // Again, because readers of a state from before the truncation may have reported more damage.
         context.damage().forgetFrom(extent.end());

@@ -13,12 +13,14 @@ import io.chronik.simulator.environment.Faults;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.VirtualTime;
+import io.chronik.simulator.links.SimulatedLink;
 import io.chronik.simulator.oracle.Oracle;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// A whole simulated cluster: 3 to 5 nodes, their metadata quorum, a network, clients, and the oracles that check
 /// them.
@@ -43,6 +45,7 @@ public final class Cluster {
     private final SimulatedGroups groups;
     private final SimulatedTransactions transactions;
     private final Map<String, String> traced = new TreeMap<>();
+    private final List<Consumer<ClusterImage>> commitListeners = new ArrayList<>();
     private long connections;
     private double runnablePerCpu;
 
@@ -51,29 +54,35 @@ public final class Cluster {
     }
 
     Cluster(long seed) {
+        this(seed, false);
+    }
+
+    /// A cluster with a `mirror` has no coordinators, and all its producers write to that topic.
+    Cluster(long seed, boolean mirror) {
         SeededRandom chance = new SeededRandom(seed, "cluster");
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
         this.faults = Faults.of(new SeededRandom(seed, "faults"));
         this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
         int nodeCount = (int) chance.between(3, 5);
         SeededRandom ofGroups = new SeededRandom(seed, "groups");
-        boolean hasGroups = ofGroups.percent(GROUPS_PERCENT);
+        boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror;
         int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
         SeededRandom ofTransactions = new SeededRandom(seed, "transactions");
-        int stateCount = ofTransactions.percent(TRANSACTIONS_PERCENT) ? (int) ofTransactions.between(1, 2) : 0;
+        int stateCount = ofTransactions.percent(TRANSACTIONS_PERCENT) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
         if (stateCount > 0 && !hasGroups && ofTransactions.percent(60)) offsetsCount = 1;
         this.topics = new SimulatedTopics(
                 chance,
                 nodeCount,
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions));
+        if (mirror) topics.addMirror();
         this.controllerSettings = controllerSettings(faults);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
         for (int id = 1; id <= nodeCount; id++)
             nodes.add(new SimulatedNode(id, this, new SeededRandom(seed, "node " + id)));
         int clientCount = (int) chance.between(1, 3);
         for (int id = 1; id <= clientCount; id++) {
-            int partition = chance.below(topics.dataCount());
+            int partition = mirror ? SimulatedLink.PARTITION : chance.below(topics.dataCount());
             clients.add(new SimulatedClient(id, partition, this, new SeededRandom(seed, "client " + id)));
         }
         this.groups = new SimulatedGroups(this, seed);
@@ -102,6 +111,12 @@ public final class Cluster {
             if (TRACE) trace("committed %d: %s", after.appliedIndex(), new String(command, StandardCharsets.UTF_8));
         }
         oracle.onCommitted(before, after);
+        for (Consumer<ClusterImage> listener : commitListeners) listener.accept(after);
+    }
+
+    /// `listener` gets each image at the moment that it is committed.
+    public void addCommitListener(Consumer<ClusterImage> listener) {
+        commitListeners.add(listener);
     }
 
     /// On a lane of a replica of `node`.

@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.log.TestSettings;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.SegmentSettings;
 import io.chronik.metadata.ClusterImage;
@@ -11,6 +12,7 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
 import io.chronik.server.partitions.TopicSettingsSource;
 import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.links.SimulatedLink;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +52,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
     /// Asked for again and again: those of the image that was asked for last.
     private final Map<Setting, Integer> numbers = new HashMap<>();
 
+    private boolean hasMirror;
     private ClusterImage settingsOf = ClusterImage.EMPTY;
 
     private record Setting(String topic, String name) {}
@@ -118,6 +121,17 @@ public final class SimulatedTopics implements TopicSettingsSource {
     /// The configured value after so many changes of it.
     public String segmentBytes(int changes) {
         return Integer.toString(SCALE * (segmentBytes + 100 * changes));
+    }
+
+    /// Makes the first topic the mirror of a link.
+    void addMirror() {
+        hasMirror = true;
+        bootstrap.addAll(0, SimulatedLink.bootstrap(id(SimulatedLink.PARTITION)));
+    }
+
+    /// Also after its promotion.
+    public boolean isMirror(int index) {
+        return hasMirror && index == SimulatedLink.PARTITION;
     }
 
     /// What the metadata begins with.
@@ -222,7 +236,9 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     @Override
     public LogSettings logSettings(ClusterImage image, String topic) {
-        LogSettings d = LogSettings.defaults();
+        // The simulated nodes never compact, but only a compacted mirror may end in a gap.
+        boolean compacted = hasMirror && topic.equals(name(SimulatedLink.PARTITION));
+        LogSettings d = compacted ? TestSettings.compacted(segmentBytes) : LogSettings.defaults();
         SegmentSettings segment = d.segment();
         int segmentBytes = number(image, topic, SEGMENT_BYTES) / SCALE;
         boolean ofCoordinator = Topic.isInternal(topic);

@@ -7,8 +7,10 @@ import io.chronik.replication.Partition;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Appends the source's batches to the partition, and limits how far the leader gets ahead of its disk and its
@@ -29,6 +31,10 @@ final class MirrorWriter {
 
     /// Whether a gap has been passed that had no room for every abort marker.
     private boolean owesMarkers;
+
+    /// The producers that were aborted in such a gap. If the source still has the marker of one, it ends nothing any
+    /// more, and its offset can take a marker that is owed.
+    private final Set<Long> abortedEarly = new HashSet<>();
 
     MirrorWriter(Partition partition, int leaderEpoch) {
         this.partition = partition;
@@ -51,10 +57,14 @@ final class MirrorWriter {
         long expected = log().endOffset();
         for (int at = 0; !vanished.isEmpty(); at = SourceBatches.after(batches, at)) {
             long next = at < batches.limit() ? BatchHeader.baseOffset(batches, at) : endOffset;
-            if (next > expected) {
+            boolean spare = at < batches.limit()
+                    && abortedEarly.remove(MissingMarkers.producerOf(batches, at))
+                    && BatchHeader.isControl(batches, at);
+            long freeEnd = spare ? next + 1 : next;
+            if (freeEnd > expected) {
                 Optional<MirrorFailure> failure = append(batches.slice(written, at - written), expected);
-                if (failure.isPresent() || log().endOffset() != expected || !abort(vanished, next)) return failure;
-                written = at;
+                if (failure.isPresent() || log().endOffset() != expected || !abort(vanished, freeEnd)) return failure;
+                written = log().endOffset() > next ? SourceBatches.after(batches, at) : at;
             }
             if (at == batches.limit()) break;
             boolean returns = vanished.remove(MissingMarkers.producerOf(batches, at));
@@ -64,6 +74,7 @@ final class MirrorWriter {
             expected = BatchHeader.lastOffset(batches, at) + 1;
         }
         owesMarkers &= !vanished.isEmpty();
+        if (!owesMarkers) abortedEarly.clear();
         return append(batches.slice(written, batches.limit() - written), endOffset);
     }
 
@@ -73,7 +84,7 @@ final class MirrorWriter {
             MirrorResult result = partition.abortInGap(vanished.getFirst(), leaderEpoch);
             if (result instanceof MirrorResult.StorageFailed(String message)) storageProblem = message;
             if (!(result instanceof MirrorResult.Done)) return false;
-            vanished.removeFirst();
+            abortedEarly.add(vanished.removeFirst());
         }
         owesMarkers = !vanished.isEmpty();
         return true;

@@ -7,9 +7,11 @@ import io.chronik.log.read.LogView;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,7 +41,7 @@ final class MissingMarkers {
         Map<Long, Long> open = openTransactions(log);
         Map<Long, Long> suspects = new TreeMap<>();
         Set<Gap> gaps = new HashSet<>();
-        SequencedSet<Long> writingAgain = new LinkedHashSet<>();
+        SequencedMap<Long, Boolean> endsNext = new LinkedHashMap<>();
         long expected = log.endOffset();
         for (int at = 0; !open.isEmpty(); at = SourceBatches.after(batches, at)) {
             long next = at < batches.limit() ? BatchHeader.baseOffset(batches, at) : endOffset;
@@ -49,11 +51,11 @@ final class MissingMarkers {
             }
             if (at == batches.limit()) break;
             long producerId = producerOf(batches, at);
-            if (open.remove(producerId) != null && !BatchHeader.isControl(batches, at)) writingAgain.add(producerId);
+            if (open.remove(producerId) != null) endsNext.put(producerId, BatchHeader.isControl(batches, at));
             expected = BatchHeader.lastOffset(batches, at) + 1;
         }
         if (searchedGaps.containsAll(gaps)) return Optional.empty();
-        return Optional.of(new Search(suspects, gaps, writingAgain, log.endOffset()));
+        return Optional.of(new Search(suspects, gaps, endsNext, log.endOffset()));
     }
 
     private static boolean hasGap(ByteBuffer batches, long endOffset, LogView log) {
@@ -91,14 +93,17 @@ final class MissingMarkers {
     final class Search implements SourceScan {
         private final Map<Long, Long> missing;
         private final Set<Gap> gaps;
-        private final SequencedSet<Long> writingAgain;
+
+        /// For the producers that appear again after the gap, in that order: whether they do so with a marker.
+        private final SequencedMap<Long, Boolean> endsNext;
+
         private final long mirrorEndOffset;
         private long next;
 
-        private Search(Map<Long, Long> suspects, Set<Gap> gaps, SequencedSet<Long> writingAgain, long endOffset) {
+        private Search(Map<Long, Long> suspects, Set<Gap> gaps, SequencedMap<Long, Boolean> endsNext, long endOffset) {
             this.missing = suspects;
             this.gaps = gaps;
-            this.writingAgain = writingAgain;
+            this.endsNext = endsNext;
             this.mirrorEndOffset = endOffset;
         }
 
@@ -110,9 +115,11 @@ final class MissingMarkers {
             }
             searchedGaps = gaps;
             for (long producerId : missing.keySet()) vanished.add(producerId);
-            for (long producerId : writingAgain.reversed()) {
-                if (vanished.contains(producerId)) vanished.addFirst(producerId);
-            }
+            endsNext.reversed().forEach((producerId, ends) -> {
+                if (!vanished.contains(producerId)) return;
+                if (ends) vanished.addLast(producerId);
+                else vanished.addFirst(producerId);
+            });
             return Optional.empty();
         }
 

@@ -125,6 +125,43 @@ class MirroredTransactionsTest {
     }
 
     @Test
+    void twoTransactionsThatWereCompactedAwayEndAlthoughTheGapHoldsOneMarker() throws IOException {
+        // Given
+        source.writeInTransaction(1, "a");
+        source.writeInTransaction(2, "b");
+        one.run();
+        source.abort(2);
+        source.write("c");
+        source.abort(1);
+        source.remove(0, 3);
+        source.maxBytes = 1;
+
+        // When
+        one.run();
+
+        // Then
+        assertThat(one.committed()).containsExactly("3=c");
+        assertThat(one.mirror.progress().openTransactions()).isEmpty();
+    }
+
+    @Test
+    void aTransactionWhoseRecordsAreAllDeletedNeedsNoMarkerAtPromotion() throws IOException {
+        // Given
+        source.writeInTransaction(1, "a");
+        source.write("b");
+        one.run();
+        source.startOffset = 1;
+        one.run();
+
+        // When
+        one.promote();
+
+        // Then
+        assertThat(one.log().endOffset()).isEqualTo(2);
+        assertThat(one.committed()).containsExactly("1=b");
+    }
+
+    @Test
     void anEmptiedMarkerEndsItsTransaction() throws IOException {
         // Given
         source.writeInTransaction(1, "a");

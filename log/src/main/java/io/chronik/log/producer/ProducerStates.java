@@ -215,6 +215,18 @@ public final class ProducerStates {
                 .toList();
     }
 
+    /// Closes the mirrored transactions that have no batch at or above `startOffset`. A replica that never had their
+    /// batches does not know them, so it would not abort them when it leads a promotion.
+    public void closeMirroredBelow(long startOffset) {
+        for (long producerId : mirroredInTransaction()) {
+            ProducerEntry entry = entries.get(producerId);
+            if (entry == null || entry.open() == null || entry.batches().isEmpty()) continue;
+            if (entry.batches().getLast().lastOffset() >= startOffset) continue;
+            unstable.forget(entry.open());
+            keep(entry.closed());
+        }
+    }
+
     public LastStableOffset lastStableOffset(long startOffset, long highWatermark) {
         return unstable.lastStableOffset(startOffset, highWatermark);
     }

@@ -33,6 +33,10 @@ final class UnstableTransactions {
         if (ended.size() > MAX_ENDED) ended.remove();
     }
 
+    void forget(ProducerEntry.Open transaction) {
+        open.remove(transaction.firstOffset());
+    }
+
     boolean hasOpen() {
         return !open.isEmpty();
     }

@@ -1,5 +1,9 @@
 package io.chronik.simulator.client;
 
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.controller.Decision;
+import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.simulator.Cluster;
@@ -15,15 +19,21 @@ import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.jspecify.annotations.Nullable;
 
 /// Sends admin requests to the most recently elected controller, without waiting for the responses.
 public final class Operator {
+    private static final int DECISION_TIMEOUT_MS = 1_000;
+
     private final Cluster cluster;
     private int changes;
 
@@ -41,6 +51,18 @@ public final class Operator {
                                 Oracle.check(!(failure instanceof UnknownServerException), "M2: %s", failure);
                             });
                         })));
+    }
+
+    /// Has the controller make a decision that Kafka has no API for.
+    public void decide(Function<ClusterImage, List<Command>> decision) {
+        ControllerRequest<DescribeClusterRequestData, DescribeClusterResponseData> spec = new ControllerRequest<>(
+                ApiKeys.DESCRIBE_CLUSTER,
+                new ControllerRequest.Work.Decide<>((_, context) ->
+                        new Decision<>(decision.apply(context.newest()), new DescribeClusterResponseData())),
+                (response, _) -> new DescribeClusterResponse(response),
+                ControllerRequest.RespondWhen.COMMITTED,
+                _ -> DECISION_TIMEOUT_MS);
+        ask(controller -> controller.submit(spec, new DescribeClusterRequestData()));
     }
 
     public void reassign(int partition, List<Integer> replicas) {

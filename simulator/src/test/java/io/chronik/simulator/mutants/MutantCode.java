@@ -1,5 +1,6 @@
 package io.chronik.simulator.mutants;
 
+import io.chronik.simulator.LinkSimulation;
 import io.chronik.simulator.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,6 +39,11 @@ final class MutantCode extends ClassLoader {
     /// What the seed finds, if anything.
     Optional<String> run(long seed) {
         return run(Simulation.class.getName(), seed);
+    }
+
+    /// The same in the simulation of a link.
+    Optional<String> runLink(long seed) {
+        return run(LinkSimulation.class.getName(), seed);
     }
 
     /// The same in the crash simulation of `log`.

@@ -18,6 +18,7 @@ public record Batch(
         Kind kind) {
     private static final int HEADER_BYTES = 61;
     private static final int ATTRIBUTES_AT = 21;
+    private static final int RECORD_COUNT_AT = 57;
     private static final int TRANSACTIONAL = 0x10;
     private static final int CONTROL = 0x20;
 
@@ -65,6 +66,8 @@ public record Batch(
         short attributes = buffer.getShort(at + ATTRIBUTES_AT);
         if ((attributes & TRANSACTIONAL) == 0) return Kind.PLAIN;
         if ((attributes & CONTROL) == 0) return Kind.IN_TRANSACTION;
+        // A link copies markers that its source's compaction has emptied.
+        if (buffer.getInt(at + RECORD_COUNT_AT) == 0) return Kind.PLAIN;
         ByteBuffer record = buffer.duplicate().position(at + HEADER_BYTES);
         ByteUtils.readVarint(record);
         record.get();

@@ -270,6 +270,11 @@ public final class Oracle {
         check(copies >= promised, "O4: %s %s with %d copies instead of %d", batch, why, copies, promised);
     }
 
+    /// The end of what any leader has declared committed.
+    public long committedEndOffset(int partition) {
+        return of(partition).committed.endOffset();
+    }
+
     /// The offset from which on the log tells what producers may send again in their transactions.
     public long neededByTransactions(int partition) {
         return transactions.neededFrom(partition);
@@ -360,7 +365,7 @@ public final class Oracle {
     private void checkProducers(OfPartition partition) {
         Map<Long, Integer> next = new TreeMap<>();
         for (Batch batch : partition.committed.all()) {
-            if (batch.kind() != Batch.Kind.PLAIN) continue;
+            if (batch.kind() != Batch.Kind.PLAIN || cluster.topics().isMirror(partition.index)) continue;
             int expected = next.getOrDefault(batch.producerId(), 0);
             check(
                     batch.sequence() == expected,

@@ -1,0 +1,74 @@
+package io.chronik.simulator.mutants;
+
+import static io.chronik.simulator.mutants.Mutant.mutant;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Deliberate bugs in mirroring and promotion, which the link simulation must detect. To search for seeds that do,
+/// run `LinkMutants FIRST_SEED COUNT`.
+final class LinkMutants {
+    private LinkMutants() {}
+
+    static final List<Mutant> ALL = List.of(
+            mutant(
+                    "abort markers are copied as they are",
+                    "MirrorAppend",
+                    "return written == null || written.marker().aborts();",
+                    "return written == null;"),
+            mutant(
+                    "batches keep the source's leader epoch",
+                    "MirrorAppend",
+                    "BatchHeader.setLeaderEpoch(batches, at, leaderEpoch);",
+                    ""),
+            mutant(
+                    "idempotent producers keep the source's ids",
+                    "MirrorAppend",
+                    "if (!BatchHeader.hasProducerId(batches, at)) return;",
+                    "if (!BatchHeader.isTransactional(batches, at)) return;"),
+            mutant(
+                    "a marker that the source compacted away is not missed",
+                    "MissingMarkers",
+                    "for (long producerId : missing.keySet()) vanished.add(producerId);",
+                    ""),
+            mutant(
+                    "a new epoch at the source is trusted",
+                    "PartitionMirror",
+                    "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
+                    "knownEpoch < -1"),
+            mutant(
+                    "a mirror accepts producers",
+                    "Leading",
+                    "if (replica.assignment().isMirror()) rejectAsReadOnly(reply);",
+                    "if (timeoutMs < 0) rejectAsReadOnly(reply);"),
+            mutant(
+                    "a promotion leaves transactions open",
+                    "MirrorLeading",
+                    "replica.log.abortMirroredTransactions(leaderEpoch(), nowMs());",
+                    ""),
+            mutant(
+                    "a promotion does not wait for open transactions",
+                    "PromotionCheck",
+                    "if (row.openTransactions() > 0) {",
+                    "if (row.openTransactions() < 0) {"),
+            mutant(
+                    "a promotion does not wait for the last records",
+                    "PromotionCheck",
+                    "if (row.logEndOffset() < row.sourceEndOffset()) {",
+                    "if (row.logEndOffset() < row.sourceEndOffset()) { if (row.partition() == 0) return Optional.empty();"));
+
+    public static void main(String[] args) {
+        long first = Long.parseLong(args[0]);
+        for (Mutant mutant : ALL) {
+            System.out.println(mutant);
+            MutantCode code = MutantCode.of(mutant);
+            int found = 0;
+            for (long seed = first; seed < first + Long.parseLong(args[1]) && found < 3; seed++) {
+                Optional<String> failure = code.runLink(seed);
+                if (failure.isEmpty()) continue;
+                found++;
+                System.out.println("    " + failure.get());
+            }
+        }
+    }
+}
