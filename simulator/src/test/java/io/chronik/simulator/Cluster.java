@@ -68,7 +68,8 @@ public final class Cluster {
         boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror;
         int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
         SeededRandom ofTransactions = new SeededRandom(seed, "transactions");
-        int stateCount = ofTransactions.percent(TRANSACTIONS_PERCENT) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
+        int stateCount =
+                ofTransactions.percent(TRANSACTIONS_PERCENT) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
         if (stateCount > 0 && !hasGroups && ofTransactions.percent(60)) offsetsCount = 1;
         this.topics = new SimulatedTopics(
                 chance,

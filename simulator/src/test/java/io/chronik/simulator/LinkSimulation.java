@@ -25,7 +25,8 @@ public final class LinkSimulation {
         try {
             return run(cluster, seed);
         } catch (RuntimeException | Error e) {
-            throw new AssertionError("link seed " + seed + " at " + cluster.time().nowUs() + " us: " + e, e);
+            throw new AssertionError(
+                    "link seed " + seed + " at " + cluster.time().nowUs() + " us: " + e, e);
         }
     }
 
@@ -62,7 +63,8 @@ public final class LinkSimulation {
     private static boolean hasFullIsrs(Cluster cluster) {
         return IntStream.range(0, cluster.topics().count())
                 .mapToObj(index -> cluster.topics().partition(cluster.image(), index))
-                .allMatch(state -> !state.moving() && state.isr().size() == state.replicas().size());
+                .allMatch(state -> !state.moving()
+                        && state.isr().size() == state.replicas().size());
     }
 
     private static void runUntil(Cluster cluster, BooleanSupplier done, String otherwise) {

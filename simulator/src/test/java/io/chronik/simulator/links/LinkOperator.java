@@ -37,7 +37,8 @@ final class LinkOperator {
             cluster.time()
                     .afterMs(
                             pauseMs,
-                            () -> operator.decide(image -> MirrorTransitions.pause(image, SimulatedLink.NAME, _ -> true)));
+                            () -> operator.decide(
+                                    image -> MirrorTransitions.pause(image, SimulatedLink.NAME, _ -> true)));
             cluster.time().afterMs(chance.between(pauseMs, cutoverMs), this::resume);
         }
         cluster.time().afterMs(cutoverMs, () -> {

@@ -96,7 +96,13 @@ final class MirrorOracle {
         Set<String> local = new HashSet<>();
         all.forEach((offset, seen) -> {
             boolean inPlace = seen.isLocal() ? offset >= cutoverOffset && local.add(seen.value) : local.isEmpty();
-            check(inPlace, "L1: %s has %s at offset %d, and the cutover is at %d", replica, seen, offset, cutoverOffset);
+            check(
+                    inPlace,
+                    "L1: %s has %s at offset %d, and the cutover is at %d",
+                    replica,
+                    seen,
+                    offset,
+                    cutoverOffset);
         });
     }
 
@@ -150,7 +156,8 @@ final class MirrorOracle {
         for (long next = log.startOffset(); next < highWatermark; ) {
             try (LogSlice slice = log.read(next, highWatermark, 1 << 20, true)) {
                 if (slice.sizeBytes() == 0) break;
-                for (RecordBatch batch : MemoryRecords.readableRecords(slice.copy()).batches()) {
+                for (RecordBatch batch :
+                        MemoryRecords.readableRecords(slice.copy()).batches()) {
                     next = batch.nextOffset();
                     if (batch.isControlBatch()) continue;
                     for (Record record : batch) {

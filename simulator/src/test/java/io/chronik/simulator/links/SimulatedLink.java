@@ -116,7 +116,9 @@ public final class SimulatedLink {
         SimulatedFetcher fetcher = fetchers.get(node);
         if (led.isEmpty() || !(stateIn(running.known()) instanceof MirrorState.Mirroring)) {
             if (fetcher != null) fetcher.stop();
-        } else if (fetcher == null || fetcher.isStopped() || !fetcher.isOf(led.get().partition())) {
+        } else if (fetcher == null
+                || fetcher.isStopped()
+                || !fetcher.isOf(led.get().partition())) {
             if (fetcher != null) fetcher.stop();
             fetchers.put(node, new SimulatedFetcher(cluster, source, chance, led.get()));
         } else fetcher.failure().ifPresent(this::onFailure);
@@ -162,7 +164,11 @@ public final class SimulatedLink {
         oracle.onPromoted(endOffset);
         if (forced) return;
         SourceLog log = source.log();
-        check(endOffset == log.endOffset(), "L4: promoted at %d, and the source ends at %d", endOffset, log.endOffset());
+        check(
+                endOffset == log.endOffset(),
+                "L4: promoted at %d, and the source ends at %d",
+                endOffset,
+                log.endOffset());
         check(log.inTransaction().isEmpty(), "L4: promoted while %s are in a transaction", log.inTransaction());
     }
 

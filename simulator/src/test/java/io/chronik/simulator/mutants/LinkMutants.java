@@ -30,12 +30,16 @@ final class LinkMutants {
                     "a marker that the source compacted away is not missed",
                     "MissingMarkers",
                     "for (long producerId : missing.keySet()) vanished.add(producerId);",
-                    ""),
+                    "",
+                    3L,
+                    8L),
             mutant(
                     "a new epoch at the source is trusted",
                     "PartitionMirror",
                     "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
-                    "knownEpoch < -1"),
+                    "knownEpoch < -1",
+                    36L,
+                    45L),
             mutant(
                     "a mirror accepts producers",
                     "Leading",
@@ -50,12 +54,16 @@ final class LinkMutants {
                     "a promotion does not wait for open transactions",
                     "PromotionCheck",
                     "if (row.openTransactions() > 0) {",
-                    "if (row.openTransactions() < 0) {"),
+                    "if (row.openTransactions() < 0) {",
+                    2L,
+                    12L),
             mutant(
                     "a promotion does not wait for the last records",
                     "PromotionCheck",
                     "if (row.logEndOffset() < row.sourceEndOffset()) {",
-                    "if (row.logEndOffset() < row.sourceEndOffset()) { if (row.partition() == 0) return Optional.empty();"));
+                    "if (row.lagRecords() > 0) { if (row.partition() == 0) return Optional.empty();",
+                    3L,
+                    9L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);
@@ -63,7 +71,7 @@ final class LinkMutants {
             System.out.println(mutant);
             MutantCode code = MutantCode.of(mutant);
             int found = 0;
-            for (long seed = first; seed < first + Long.parseLong(args[1]) && found < 3; seed++) {
+            for (long seed = first; seed < first + Long.parseLong(args[1]) && found < 2; seed++) {
                 Optional<String> failure = code.runLink(seed);
                 if (failure.isEmpty()) continue;
                 found++;
