@@ -1,0 +1,33 @@
+# The address that clients bootstrap from, and that of the console and the schema registry.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "chronik.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "chronik.labels" . | nindent 4 }}
+spec:
+  selector:
+    {{- include "chronik.selector" . | nindent 4 }}
+  ports:
+    - {name: clients, port: 9092, targetPort: clients}
+    - {name: http, port: 8080, targetPort: http}
+---
+# The pods' host names. Nodes must find each other before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "chronik.name" . }}-nodes
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "chronik.labels" . | nindent 4 }}
+    app.kubernetes.io/component: nodes
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "chronik.selector" . | nindent 4 }}
+  ports:
+    - {name: clients, port: 9092, targetPort: clients}
+    - {name: internal, port: 9093, targetPort: internal}
+    - {name: http, port: 8080, targetPort: http}

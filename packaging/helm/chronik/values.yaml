@@ -1,0 +1,117 @@
+# The manual is docs/kubernetes.md.
+
+# The number of nodes: 1, or 3 and more. A node's id is its pod's ordinal.
+replicas: 3
+# To lower `replicas`, first drain the nodes that go away, then list their ids here.
+drainedNodes: []
+
+image:
+  # No image is published. Build it with `packaging/build image`, and push it to your registry.
+  repository: chronik
+  # The chart's appVersion if empty.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # The names of secrets.
+  pullSecrets: []
+
+# More lines of server.properties, such as `num.partitions: 6`. A change restarts the pods one at a time.
+config: {}
+# JVM flags. By default the heap is a quarter of the memory limit, which leaves the rest to the page cache.
+heapOptions: ""
+jvmOptions: ""
+
+resources:
+  requests:
+    cpu: 500m
+    memory: 2Gi
+  limits:
+    memory: 2Gi
+
+# Kubernetes does not let you change these after the installation.
+storage:
+  size: 20Gi
+  # The cluster's default class if empty.
+  storageClass: ""
+
+tls:
+  # A secret with tls.crt, tls.key and ca.crt. If set, all ports require TLS.
+  secretName: ""
+  # Another such secret for the port between nodes, which accepts every certificate of its CA as a node's.
+  internalSecretName: ""
+
+auth:
+  # A secret whose key `password` is that of the super user `admin`. If set, clients need SASL and ACLs. Needs TLS.
+  secretName: ""
+
+# Access from outside Kubernetes, through one service for each pod and one for bootstrapping.
+external:
+  enabled: false
+  # LoadBalancer or NodePort.
+  type: LoadBalancer
+  # The name that clients use for a node; {id} stands for its id. For NodePort, the default is the machine's IP address.
+  host: ""
+  # Instead of `host`: the name or address of node 0, of node 1, and so on.
+  hosts: []
+  # The port of the load balancers.
+  port: 9094
+  # The node port of the bootstrap service. Node 0 has the next one, node 1 the one after that, and so on.
+  nodePort: 30092
+  # For the pods' services; {id} stands for the node's id.
+  annotations: {}
+  bootstrapAnnotations: {}
+  loadBalancerSourceRanges: []
+  # Without auth.secretName, everyone who can reach these services has full access. Set this to accept that.
+  allowInsecure: false
+
+# Whether two nodes may share a machine: never with `required`, only if necessary with `preferred`, or `none`.
+antiAffinity: preferred
+rack:
+  # Spreads the pods over the zones, and makes a node's zone its broker.rack. The zone is read from the pod's label
+  # topology.kubernetes.io/zone, which Kubernetes sets from version 1.35 on.
+  fromZone: false
+
+serviceMonitor:
+  # Needs the Prometheus Operator.
+  enabled: false
+  interval: 30s
+  labels: {}
+  # With auth.secretName: a secret with the `username` and `password` of a user who may describe the cluster.
+  basicAuthSecretName: ""
+
+# Lets only the release's own pods reach the port between nodes.
+networkPolicy:
+  enabled: true
+# Lets Kubernetes evict only one pod at a time.
+podDisruptionBudget:
+  enabled: true
+
+# How long a pod must be ready before the next one restarts. Clients and DNS caches learn its address meanwhile.
+minReadySeconds: 30
+# The time to hand over leadership and sync all logs. After a kill, the next start has to recover the logs.
+terminationGracePeriodSeconds: 120
+
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: [ALL]
+
+fullnameOverride: ""
+clusterDomain: cluster.local
+podAnnotations: {}
+podLabels: {}
+nodeSelector: {}
+nodeAffinity: {}
+tolerations: []
+priorityClassName: ""
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []

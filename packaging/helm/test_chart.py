@@ -1,0 +1,152 @@
+"""Renders the chart, validates the objects against Kubernetes' schemas, and checks what a cluster's safety depends on.
+
+HelmChartTest runs this with the tools of install.sh on the PATH.
+"""
+
+import json
+import re
+import subprocess
+import unittest
+from pathlib import Path
+
+import kubernetes_validate
+import yaml
+
+CHART = Path(__file__).parent / "chronik"
+OLDEST_KUBERNETES, NEWEST_KUBERNETES = "1.28", "1.37"
+SECURED = {"tls": {"secretName": "tls"}, "auth": {"secretName": "admin"}}
+BALANCERS = {"enabled": True, "host": "kafka-{id}.example.com", "annotations": {"dns": "kafka-{id}.example.com"}}
+EVERYTHING = {
+    "replicas": 4,
+    "tls": {"secretName": "tls", "internalSecretName": "internal"},
+    "auth": {"secretName": "admin"},
+    "external": BALANCERS | {"loadBalancerSourceRanges": ["10.0.0.0/8"]},
+    "serviceMonitor": {"enabled": True, "basicAuthSecretName": "metrics", "labels": {"release": "prometheus"}},
+    "rack": {"fromZone": True},
+    "antiAffinity": "required",
+    "image": {"tag": "1", "pullSecrets": ["registry"]},
+    "storage": {"storageClass": "fast"},
+    "heapOptions": "-Xmx1g",
+    "jvmOptions": "-Dname=value",
+    "podLabels": {"team": "data"},
+    "podAnnotations": {"scrape": "true"},
+    "nodeSelector": {"pool": "kafka"},
+    "nodeAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": []},
+    "tolerations": [{"key": "kafka", "operator": "Exists"}],
+    "priorityClassName": "high",
+    "extraEnv": [{"name": "CHRONIK_LOG_FORMAT", "value": "json"}],
+    "extraVolumes": [{"name": "more", "emptyDir": {}}],
+    "extraVolumeMounts": [{"name": "more", "mountPath": "/more"}],
+}
+
+
+def helm(values: dict, *arguments: str) -> subprocess.CompletedProcess:
+    command = ["helm", *arguments, str(CHART), "--namespace=shop", "--values=-"]
+    return subprocess.run(command, input=json.dumps(values), capture_output=True, text=True, check=False)
+
+
+def render(values: dict) -> dict[str, dict]:
+    """The objects, by kind and name."""
+    done = helm(values, "template", "chronik")
+    assert done.returncode == 0, done.stderr
+    return {f"{each['kind']}/{each['metadata']['name']}": each for each in yaml.safe_load_all(done.stdout) if each}
+
+
+def pod_of(objects: dict) -> dict:
+    return objects["StatefulSet/chronik"]["spec"]["template"]
+
+
+def settings_at_start(objects: dict, ordinal: int) -> dict[str, str]:
+    """Runs the pod's start script up to its `exec`, and returns its variables."""
+    fields = {"POD_NAME": f"chronik-{ordinal}", "POD_ZONE": "zone-a", "EXTERNAL_HOSTS": "fd00::1"}
+    declared = pod_of(objects)["spec"]["containers"][0]["env"]
+    variables = {each["name"]: each.get("value") or fields[each["name"]] for each in declared}
+    script = objects["ConfigMap/chronik"]["data"]["start.sh"].replace("/etc/kafka/docker/run", "/usr/bin/env")
+    output = subprocess.run(["bash", "-c", script], env=variables, capture_output=True, text=True, check=True).stdout
+    return dict(line.split("=", 1) for line in output.splitlines())
+
+
+class ChartTest(unittest.TestCase):
+    def test_helm_finds_no_fault(self) -> None:
+        done = helm(EVERYTHING, "lint", "--strict")
+        self.assertEqual(0, done.returncode, done.stdout)
+
+    def test_all_objects_fit_the_schemas_of_kubernetes(self) -> None:
+        node_ports = {"replicas": 1, "antiAffinity": "none", "external": {"enabled": True, "type": "NodePort"}}
+        sets = [({}, OLDEST_KUBERNETES), (EVERYTHING, NEWEST_KUBERNETES), (SECURED | node_ports, NEWEST_KUBERNETES)]
+        for values, version in sets:
+            for name, each in render(values).items():
+                if each["kind"] != "ServiceMonitor":  # packaging/test/helm checks it against the operator's schema.
+                    with self.subTest(name):
+                        kubernetes_validate.validate(each, version, strict=True)
+
+    def test_the_schemas_reject_a_misspelled_field(self) -> None:
+        objects = render({"tolerations": [{"kye": "kafka"}]})
+        with self.assertRaisesRegex(kubernetes_validate.ValidationError, "kye"):
+            kubernetes_validate.validate(objects["StatefulSet/chronik"], NEWEST_KUBERNETES, strict=True)
+
+    def test_pods_start_together_and_restart_one_at_a_time(self) -> None:
+        objects = render(SECURED)
+        container = pod_of(objects)["spec"]["containers"][0]
+        self.assertEqual("Parallel", objects["StatefulSet/chronik"]["spec"]["podManagementPolicy"])
+        self.assertTrue(objects["Service/chronik-nodes"]["spec"]["publishNotReadyAddresses"])
+        self.assertEqual(1, objects["PodDisruptionBudget/chronik"]["spec"]["maxUnavailable"])
+        for kind, path in {"startup": "/livez", "liveness": "/livez", "readiness": "/readyz?inSync=true"}.items():
+            self.assertEqual({"path": path, "port": "http", "scheme": "HTTPS"}, container[f"{kind}Probe"]["httpGet"])
+
+    def test_a_setting_restarts_the_pods_and_scaling_does_not(self) -> None:
+        pod = pod_of(render({}))
+        self.assertEqual(pod, pod_of(render({"replicas": 5})))
+        self.assertNotEqual(pod, pod_of(render({"config": {"num.partitions": 6}})))
+
+    def test_settings_arrive_as_written(self) -> None:
+        config = {"log.retention.ms": 604800000, "super.users": "User:CN=a\\,b\nx=y", "delete.topic.enable": False}
+        lines = render(SECURED | {"config": config})["ConfigMap/chronik"]["data"]["server.properties"].splitlines()
+        self.assertIn("log.retention.ms=604800000", lines)
+        self.assertIn("delete.topic.enable=false", lines)
+        self.assertIn(r"super.users=User:admin;User:CN=a\\,b\nx=y", lines)
+
+    def test_three_pods_bootstrap_and_the_fourth_joins(self) -> None:
+        objects = render(EVERYTHING)
+        third, fourth = settings_at_start(objects, 2), settings_at_start(objects, 3)
+        addresses = [f"chronik-{i}.chronik-nodes.shop.svc.cluster.local:9093" for i in range(3)]
+        self.assertEqual("0@{},1@{},2@{}".format(*addresses), third["KAFKA_CONTROLLER_QUORUM_VOTERS"])
+        self.assertEqual(",".join(addresses), fourth["KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"])
+        self.assertNotIn("KAFKA_CONTROLLER_QUORUM_VOTERS", fourth)
+        self.assertEqual(("3", "zone-a"), (fourth["KAFKA_NODE_ID"], fourth["KAFKA_BROKER_RACK"]))
+
+    def test_each_node_advertises_its_own_external_service(self) -> None:
+        cases = [
+            (BALANCERS, "kafka-1.example.com", "port"),
+            ({"enabled": True, "hosts": ["a", "b", "c"], "port": 443}, "b", "port"),
+            ({"enabled": True, "type": "NodePort"}, "[fd00::1]", "nodePort"),
+        ]
+        for external, host, field in cases:
+            objects = render(SECURED | {"external": external})
+            service = objects["Service/chronik-external-1"]["spec"]
+            advertised = settings_at_start(objects, 1)["KAFKA_ADVERTISED_LISTENERS"].split(",")
+            self.assertIn(f"EXTERNAL://{host}:{service['ports'][0][field]}", advertised)
+            self.assertEqual("chronik-1", service["selector"]["statefulset.kubernetes.io/pod-name"])
+
+    def test_mistakes_are_rejected_with_the_name_of_the_value(self) -> None:
+        mistakes = [
+            ({"replicas": 2}, "use 1, or 3 and more"),
+            ({"replica": 3}, "replica"),
+            ({"storage": {"size": "20GB"}}, "size"),
+            ({"auth": {"secretName": "admin"}}, "set tls.secretName"),
+            ({"external": BALANCERS}, "external.allowInsecure"),
+            (SECURED | {"external": {"enabled": True}}, "set external.host"),
+            (SECURED | {"external": {"enabled": True, "hosts": ["a"]}}, "1 entries for 3 replicas"),
+            (SECURED | {"serviceMonitor": {"enabled": True}}, "basicAuthSecretName"),
+            ({"config": {"log.dirs": "/tmp"}}, "config sets log.dirs"),
+        ]
+        for values, message in mistakes:
+            self.assertIn(message, helm(values, "template", "chronik").stderr)
+
+    def test_the_default_image_is_that_of_this_release(self) -> None:
+        release = re.search("<version>(.*?)</version>", (CHART.parents[2] / "pom.xml").read_text())[1]
+        self.assertEqual(f"chronik:{release}", pod_of(render({}))["spec"]["containers"][0]["image"])
+
+
+if __name__ == "__main__":
+    unittest.main()
