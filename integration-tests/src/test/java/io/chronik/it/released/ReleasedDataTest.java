@@ -3,10 +3,12 @@ package io.chronik.it.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Pages;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
@@ -105,6 +107,50 @@ class ReleasedDataTest {
             makeUser(admin);
             setQuota(admin);
         }
+    }
+
+    @Test
+    void theCommandsOfTheUpgradePageFinalizeAClusterOfRelease01() throws IOException {
+        unpack("af6ff0d/cluster-clean");
+        Node node = start();
+        Path schema = Files.writeString(directory.resolve("order.avsc"), "\"string\"");
+        try (ManualPage page = ManualPage.of("upgrades.md", directory)) {
+            page.environment("CHRONIK_BOOTSTRAP", node.bootstrap())
+                    .exempt("apt install", "needs the Debian package, which packaging/test/deb installs");
+            page.run("upgrade check --wait");
+            page.run("upgrade check");
+            page.runAsShown("upgrade status");
+            assertThat(chronik(node, "cluster", "health", "--strict")
+                            .expectSuccess()
+                            .out())
+                    .containsPattern("NOTE +An upgrade is not finalized");
+            assertThat(Pages.get(nodes.getFirst().httpAddress(), "/v1/overview").body())
+                    .contains("An upgrade is not finalized");
+
+            page.runAsShown("finalize --dry-run");
+            assertThat(chronik(node, "schema", "register", "s", schema.toString())
+                            .err())
+                    .contains(RAISE);
+
+            page.runAsShown("finalize");
+            chronik(node, "schema", "register", "s", schema.toString()).expectSuccess();
+            assertThat(page.run("upgrade status").out()).containsPattern("ROLLBACK +not possible");
+            assertThat(chronik(node, "cluster", "upgrade", "finalize")
+                            .expectSuccess()
+                            .out())
+                    .contains("nothing to finalize");
+            assertThat(chronik(node, "cluster", "upgrade", "finalize", "--to", "3")
+                            .err())
+                    .contains("cannot be lowered");
+            page.assertEveryCommandCovered();
+        }
+    }
+
+    private static Command.Result chronik(Node node, String... arguments) {
+        List<String> command = new ArrayList<>(NodeProcess.chronik());
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("-b", node.bootstrap()));
+        return Command.run(Duration.ofMinutes(1), command);
     }
 
     private static void makeUser(Admin admin) {
