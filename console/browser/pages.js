@@ -218,11 +218,24 @@ test("a topic is created and changed, and its records are never rendered as mark
   await cells("Partition").nth(1).waitFor();
   await look("partitions");
   await button("Delete").click();
-  assert.ok(await button("Delete permanently").isDisabled());
+  assert.ok(await button("Move to the trash").isDisabled());
   await fill("Type -odd._ to confirm", "-odd._");
-  await confirm("Delete permanently");
+  await confirm("Move to the trash");
   await see("demo-orders");
   await page.getByText("-odd._").waitFor({ state: "detached" });
+  await page.getByRole("link", { name: "Trash" }).click();
+  await see("-odd._");
+  await look("trash");
+  await button("Restore").click();
+  await dialog.getByLabel("Name", { exact: true }).fill("even");
+  await confirm("Restore");
+  await see("Restored even");
+  await ask("DELETE", "topics/even");
+  await page.reload();
+  await button("Purge").click();
+  await fill("Type even to confirm", "even");
+  await confirm("Delete permanently");
+  await see("The trash has no topic");
 });
 
 test("JSON folds by keyboard, and deep JSON is shown too", async () => {

@@ -8,6 +8,7 @@ import io.chronik.console.api.SecurityRoutes;
 import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.api.TransactionRoutes;
+import io.chronik.console.api.TrashRoutes;
 import io.chronik.console.client.ClientPool;
 import io.chronik.console.records.RecordRoutes;
 import io.chronik.console.schemas.RegistryConfigRoutes;
@@ -34,6 +35,7 @@ final class ConsoleApi {
                         new ClusterRoutes(clients, node).routes(),
                         new BalancingRoutes(clients).routes(),
                         new TopicRoutes(clients).routes(),
+                        new TrashRoutes(clients).routes(),
                         new RecordRoutes(
                                         clients,
                                         router.buffers(),

@@ -66,6 +66,7 @@ public final class FileLogStore implements LogStore {
     private final LogServices services;
     private final Semaphore recoveries;
     private final HighWatermarks highWatermarks;
+    private final ClosedPartitions closed;
     private final Set<PartitionLog> open = ConcurrentHashMap.newKeySet();
 
     private FileLogStore(
@@ -122,6 +123,7 @@ public final class FileLogStore implements LogStore {
                 tails,
                 failure,
                 listener::onSyncFailed);
+        this.closed = new ClosedPartitions(services, highWatermarks);
         this.syncer = threads.syncer(
                 new JournaledSync(
                         journal,
@@ -255,6 +257,11 @@ public final class FileLogStore implements LogStore {
         } catch (IOException e) {
             throw LogFailure.of("quarantine of " + from, e);
         }
+    }
+
+    @Override
+    public ClosedPartitions closed() {
+        return closed;
     }
 
     @Override

@@ -23,6 +23,9 @@ public interface LogStore extends AutoCloseable {
     /// too.
     void quarantine(Uuid topicId, int partition, long nowMs);
 
+    /// The partitions that have a directory but no open log.
+    ClosedPartitions closed();
+
     /// Deletes what has been in quarantine for a day.
     void deleteOldQuarantine(long nowMs);
 

@@ -37,6 +37,7 @@ public final class SimulatedLogs {
     private final CommitJournal journal;
     private final LogServices services;
     private final HighWatermarks highWatermarks;
+    private final ClosedPartitions closed;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
     /// Where what no event may wait for runs.
@@ -89,6 +90,7 @@ public final class SimulatedLogs {
                 failure,
                 this::onSyncFailed);
         this.highWatermarks = HighWatermarks.open(disk, dataDir);
+        this.closed = new ClosedPartitions(services, highWatermarks);
     }
 
     /// Takes the directory as a new process does after any end of the one before.
@@ -109,7 +111,7 @@ public final class SimulatedLogs {
 
     public PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs) {
         try {
-            return LogOpener.open(id, services, settings, nowMs, closed -> {});
+            return LogOpener.open(id, services, settings, nowMs, _ -> {});
         } catch (IOException e) {
             throw LogFailure.of("opening " + id, e);
         }
@@ -124,6 +126,10 @@ public final class SimulatedLogs {
         } else {
             for (SyncTask task : others) task.sync();
         }
+    }
+
+    public ClosedPartitions closed() {
+        return closed;
     }
 
     public long highWatermark(PartitionLog log) {

@@ -28,7 +28,8 @@ public record ClusterImage(
         ReplicaIndex replicas,
         SecurityImage security,
         LinksImage links,
-        RecoveryImage recovery) {
+        RecoveryImage recovery,
+        TrashImage trash) {
 
     /// The resource of cluster-wide dynamic configs.
     public static final ConfigResource ALL_NODES = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -56,7 +57,8 @@ public record ClusterImage(
                 ReplicaIndex.of(topicsById.values()),
                 SecurityImage.EMPTY,
                 LinksImage.EMPTY,
-                RecoveryImage.NONE);
+                RecoveryImage.NONE,
+                TrashImage.EMPTY);
     }
 
     public Optional<TopicImage> topic(String name) {
@@ -104,7 +106,8 @@ public record ClusterImage(
                 replicas,
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     /// The topics that node `id` has replicas of, sorted by name.
@@ -138,7 +141,8 @@ public record ClusterImage(
                 changed,
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     /// Only for changes that leave the replicas where they are.
@@ -159,7 +163,8 @@ public record ClusterImage(
                 replicas.without(topic.id()),
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage with(NodeImage node) {
@@ -179,7 +184,8 @@ public record ClusterImage(
                 replicas,
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage with(ConfigResource resource, PMap<String, String> settings) {
@@ -197,7 +203,8 @@ public record ClusterImage(
                 replicas,
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage withNextProducerId(long next) {
@@ -213,7 +220,8 @@ public record ClusterImage(
                 replicas,
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage with(BalancingImage changed) {
@@ -229,7 +237,8 @@ public record ClusterImage(
                 replicas,
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage withFeature(String name, short level) {
@@ -246,7 +255,8 @@ public record ClusterImage(
                 replicas,
                 security,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage with(SecurityImage changed) {
@@ -262,7 +272,8 @@ public record ClusterImage(
                 replicas,
                 changed,
                 links,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage with(LinksImage changed) {
@@ -278,7 +289,8 @@ public record ClusterImage(
                 replicas,
                 security,
                 changed,
-                recovery);
+                recovery,
+                trash);
     }
 
     ClusterImage with(RecoveryImage changed) {
@@ -294,6 +306,24 @@ public record ClusterImage(
                 replicas,
                 security,
                 links,
+                changed,
+                trash);
+    }
+
+    ClusterImage with(TrashImage changed) {
+        return new ClusterImage(
+                appliedIndex,
+                topicsByName,
+                topicsById,
+                nodes,
+                configs,
+                nextProducerId,
+                features,
+                balancing,
+                replicas,
+                security,
+                links,
+                recovery,
                 changed);
     }
 }

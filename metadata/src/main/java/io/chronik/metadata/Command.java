@@ -33,7 +33,8 @@ public sealed interface Command
                 Command.UpdateIsr,
                 LinkCommand,
                 RecoveryCommand,
-                SecurityCommand {
+                SecurityCommand,
+                TrashCommand {
     /// Changes nothing, but takes an index in the log.
     record Noop() implements Command {}
 

@@ -17,7 +17,9 @@ final class CommandApplier {
             case Command.CreateTopic create -> createTopic(image, create);
             case Command.AddPartitions add -> addPartitions(image, add);
             case Command.DeleteTopic(Uuid id) ->
-                image.without(topic(image, id)).with(image.links().withoutTopic(id));
+                image.without(topic(image, id))
+                        .with(image.links().withoutTopic(id))
+                        .with(image.trash().without(id));
             case Command.SetConfig set -> setConfig(image, set);
             case Command.AllocateProducerIds ids -> allocateProducerIds(image, ids);
             case Command.AddNode(NodeImage node) -> addNode(image, node);
@@ -38,6 +40,7 @@ final class CommandApplier {
             case BalancingCommand change -> image.with(image.balancing().apply(change));
             case Command.UpdateIsr update -> updateIsr(image, update);
             case RecoveryCommand change -> image.with(change.applyTo(image.recovery()));
+            case TrashCommand change -> TrashCommandApplier.to(image, change);
             case LinkCommand change -> image.with(LinkCommandApplier.to(image.links(), change));
             case SecurityCommand change -> image.with(SecurityCommandApplier.to(image.security(), change));
         };

@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// What a run of commands has changed. It is collected while they are applied, so that listeners need not compare
 /// whole images.
 ///
-/// @param topics the topics that were created, changed or deleted
+/// @param topics the topics that were created, changed, deleted, or taken out of the trash
 /// @param partitions for existing topics in which only some partitions changed, those partitions
 /// @param nodes the nodes that were registered, changed or removed
 /// @param configs the resources whose configs changed
@@ -37,6 +37,7 @@ public record ImageDelta(
     public static ImageDelta whole(ClusterImage before, ClusterImage after) {
         SortedSet<Uuid> topics = new TreeSet<>(before.topicsById().keySet());
         topics.addAll(after.topicsById().keySet());
+        topics.addAll(before.trash().topics().keySet());
         SortedSet<Integer> nodes = new TreeSet<>(before.nodes().keySet());
         nodes.addAll(after.nodes().keySet());
         Set<ConfigResource> configs = new HashSet<>(before.configs().keySet());
@@ -101,6 +102,13 @@ public record ImageDelta(
                 case LinkCommand.RemoveLink(String name) ->
                     image.links().mirrorsOf(name).forEach(mirror -> allPartitions(mirror.topicId()));
                 case LinkCommand _ -> {}
+                case TrashCommand.TrashTopic delete -> note(new Command.DeleteTopic(delete.topicId()));
+                case TrashCommand.RestoreTopic restore -> {
+                    topics.add(restore.topicId());
+                    whole(restore.restoredId(), restore.name());
+                }
+                case TrashCommand.PurgeTopic purge -> topics.add(purge.topicId());
+                case TrashCommand _ -> {}
                 case Command.CreateTopic create -> whole(create.id(), create.name());
                 case Command.DeleteTopic(Uuid id) ->
                     whole(id, image.topic(id).map(TopicImage::name).orElse(""));

@@ -40,6 +40,7 @@ public final class ImageSnapshot {
         SecuritySnapshot.write(image.security(), out);
         LinkSnapshot.write(image.links(), out);
         RecoveryCommand.snapshot(image.recovery(), out);
+        TrashSnapshot.write(image.trash(), out);
     }
 
     /// Splits the creation of a topic of any size into commands that each fit in one record of the log.

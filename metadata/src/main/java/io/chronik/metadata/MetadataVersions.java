@@ -41,7 +41,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
             case BalancingCommand _ -> OPERATIONS;
             case SecurityCommand _ -> SECURITY;
             case RecoveryCommand _ -> OPERATIONS;
-            case LinkCommand _ -> OPERATIONS;
+            case LinkCommand _, TrashCommand _ -> OPERATIONS;
             default -> FIRST;
         };
     }

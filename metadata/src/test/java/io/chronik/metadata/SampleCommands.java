@@ -22,7 +22,8 @@ final class SampleCommands {
                         SampleSecurity.all(),
                         SampleLinks.all(),
                         SampleRecovery.all(),
-                        SampleBalancing.all())
+                        SampleBalancing.all(),
+                        SampleTrash.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.log.ClosedPartitions;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedLogs;
@@ -40,6 +41,11 @@ final class SimulatedStore implements LogStore {
     @Override
     public void quarantine(Uuid topicId, int partition, long nowMs) {
         logs.setAside(topicId, partition, nowMs);
+    }
+
+    @Override
+    public ClosedPartitions closed() {
+        return logs.closed();
     }
 
     @Override

@@ -37,7 +37,8 @@ public final class ItemResults {
         this.kind = kind;
     }
 
-    private void ok(String name, String status) {
+    /// Records an item that has succeeded.
+    public void ok(String name, String status) {
         items.add(new Item(name, status, Optional.empty()));
     }
 

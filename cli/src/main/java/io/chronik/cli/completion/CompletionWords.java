@@ -99,6 +99,7 @@ final class CompletionWords {
         }
         return switch (label) {
             case "TOPIC", "TOPIC[:P,P]" -> "@topics";
+            case "DELETED-TOPIC" -> "@trash";
             case "SUBJECT" -> "@subjects";
             case "URL|FILE" -> "@files";
             case "GROUP" -> "@groups";

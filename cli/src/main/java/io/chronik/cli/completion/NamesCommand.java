@@ -2,9 +2,11 @@ package io.chronik.cli.completion;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.extension.ExtensionClient;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkSummary;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.trash.TrashClient;
 import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.output.HelpOption;
 import java.io.PrintWriter;
@@ -45,7 +47,8 @@ final class NamesCommand implements Callable<Integer> {
         nodes,
         transactions,
         subjects,
-        links
+        links,
+        trash
     }
 
     @Spec
@@ -60,7 +63,7 @@ final class NamesCommand implements Callable<Integer> {
     private final HelpOption help = new HelpOption();
 
     @Parameters(
-            paramLabel = "topics|groups|nodes|transactions|subjects|links",
+            paramLabel = "topics|groups|nodes|transactions|subjects|links|trash",
             description = "The kind of names to print.")
     private Kind kind = Kind.topics;
 
@@ -102,6 +105,7 @@ final class NamesCommand implements Callable<Integer> {
                 ask(admin -> admin.listTransactions().all()).stream()
                         .map(TransactionListing::transactionalId)
                         .toList();
+            case trash -> trashed();
             case subjects -> subjects();
             case links -> links();
         };
@@ -116,6 +120,12 @@ final class NamesCommand implements Callable<Integer> {
     private List<String> links() {
         try (LinkClient links = new LinkClient(connection.clientProperties())) {
             return links.list().stream().map(LinkSummary::name).toList();
+        }
+    }
+
+    private Collection<String> trashed() {
+        try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            return new TrashClient(client).names();
         }
     }
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /// `chronik topic`.
 @Command(
         name = "topic",
-        description = "Create, list, describe, alter and delete topics.",
+        description = "Create, list, describe, alter, delete and restore topics.",
         footer = {
             "",
             "Examples:",
@@ -15,6 +15,13 @@ import picocli.CommandLine.Command;
         })
 public final class TopicCommand extends CommandGroup {
     public TopicCommand() {
-        super(new TopicCreate(), new TopicList(), new TopicDescribe(), new TopicAlter(), new TopicDelete());
+        super(
+                new TopicCreate(),
+                new TopicList(),
+                new TopicDescribe(),
+                new TopicAlter(),
+                new TopicDelete(),
+                new TopicTrash(),
+                new TopicRestore());
     }
 }

@@ -1,26 +1,54 @@
 package io.chronik.cli.topic;
 
+import io.chronik.admin.AdminResults;
+import io.chronik.admin.DurationText;
+import io.chronik.admin.Failure;
 import io.chronik.admin.NotFound;
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.trash.TrashClient;
+import io.chronik.admin.trash.TrashResponse.TrashStatus;
 import io.chronik.cli.client.ClientCommand;
 import io.chronik.cli.client.ItemResults;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.internals.Topic;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `chronik topic delete`.
 @Command(
         name = "delete",
         aliases = "rm",
-        description = "Delete topics and all their records.",
+        description = {
+            "Delete topics and all their records.",
+            "They stay in the trash for a day by default, and `chronik topic restore` brings them back."
+        },
         footer = {
             "",
             "Examples:",
             "  chronik topic delete orders payments",
             "  chronik topic delete --regex 'test-.*' --dry-run",
+            "  chronik topic delete orders --purge",
         })
 final class TopicDelete extends ClientCommand {
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
     @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Topic names, or regular expressions with --regex.")
     private List<String> names = List.of();
 
@@ -32,15 +60,97 @@ final class TopicDelete extends ClientCommand {
     @Option(names = "--dry-run", description = "Show which topics would be deleted, without deleting them.")
     private boolean dryRun;
 
+    @Option(names = "--purge", description = "Delete for good, including the topics of the same name in the trash.")
+    private boolean purge;
+
+    @Option(
+            names = "--id",
+            paramLabel = "TOPIC-ID",
+            description = "With --purge: purge only this topic from the trash, and leave an existing topic alone.")
+    private @Nullable String id;
+
+    @Override
+    protected void checkUsage() {
+        if (id != null && (!purge || regex || dryRun || names.size() > 1)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--id needs --purge and one topic name, without --regex or --dry-run");
+        }
+    }
+
     @Override
     protected int run(Admin admin) {
-        List<String> topics = TopicSelection.names(admin, names, regex, false);
         ItemResults results = new ItemResults(admin, NotFound.Kind.topic);
-        if (dryRun) {
-            results.awaitAll(topics, admin.describeTopics(topics).topicNameValues(), "would be deleted");
-        } else {
-            results.awaitAll(topics, admin.deleteTopics(topics).topicNameValues(), "ok");
+        try (ExtensionClient client = new ExtensionClient(connection.clientProperties())) {
+            TrashClient trash = new TrashClient(client);
+            if (id != null) {
+                trash.purge(names.getFirst(), TrashClient.id(id));
+                results.ok(names.getFirst(), "purged");
+            } else if (purge && trash.status().isPresent()) {
+                purge(admin, trash, results);
+            } else {
+                List<String> deleted = delete(admin, TopicSelection.names(admin, names, regex, false), results, "ok");
+                int exitCode = results.show(output);
+                if (!dryRun && !purge && !output.isJson()) explainUndo(deleted, trash);
+                return exitCode;
+            }
         }
         return results.show(output);
+    }
+
+    /// Returns the topics that were deleted, or would be.
+    private List<String> delete(Admin admin, List<String> topics, ItemResults results, String status) {
+        Map<String, ? extends Future<?>> responses = dryRun
+                ? admin.describeTopics(topics).topicNameValues()
+                : admin.deleteTopics(topics).topicNameValues();
+        return topics.stream()
+                .filter(topic -> results.await(
+                        topic, AdminResults.resultFor(topic, responses), dryRun ? "would be deleted" : status))
+                .toList();
+    }
+
+    /// A topic that could not be deleted, such as a protected one, also keeps its namesakes in the trash.
+    private void purge(Admin admin, TrashClient trash, ItemResults results) {
+        Set<String> trashed = trash.names();
+        List<String> topics =
+                regex ? matching(admin, trashed) : names.stream().distinct().toList();
+        Set<String> existing = AdminResults.await(admin.listTopics().names());
+        Map<Boolean, List<String>> onlyTrashed = topics.stream()
+                .collect(Collectors.partitioningBy(topic -> trashed.contains(topic) && !existing.contains(topic)));
+        List<String> gone = new ArrayList<>(AdminResults.resultFor(true, onlyTrashed));
+        gone.forEach(topic -> results.ok(topic, dryRun ? "would be purged" : "purged"));
+        gone.addAll(delete(admin, AdminResults.resultFor(false, onlyTrashed), results, "purged"));
+        if (!dryRun) trash.purge(gone);
+    }
+
+    private List<String> matching(Admin admin, Set<String> trashed) {
+        List<Pattern> patterns = TopicSelection.patterns(names);
+        List<String> topics = Stream.concat(
+                        TopicSelection.listings(admin, false).stream().map(TopicListing::name), trashed.stream())
+                .filter(name -> TopicSelection.matches(patterns, name))
+                .distinct()
+                .sorted()
+                .toList();
+        if (topics.isEmpty()) throw new Failure("no topic matches " + String.join(", ", names));
+        return topics;
+    }
+
+    /// The topics are deleted either way, so a failure here is not the command's.
+    private void explainUndo(List<String> deleted, TrashClient trash) {
+        List<String> kept =
+                deleted.stream().filter(topic -> !Topic.isInternal(topic)).toList();
+        if (kept.isEmpty()) return;
+        try {
+            trash.status().ifPresent(status -> output.warn(undo(kept, status)));
+        } catch (Failure failure) {
+            output.warn("cannot tell whether the deletion can be undone: " + failure.getMessage());
+        }
+    }
+
+    private static String undo(List<String> topics, TrashStatus status) {
+        return status.disabledReason()
+                .map(reason -> "deleted for good. " + reason)
+                .orElse("kept in the trash for " + DurationText.text(Duration.ofMillis(status.retentionMs()))
+                        + ", unless a disk fills. To undo: chronik topic restore "
+                        + (topics.size() == 1 ? topics.getFirst() : "NAME"));
     }
 }

@@ -42,6 +42,9 @@ public record TopicRoutes(ClientPool clients) {
     public static final Parameter TOPIC =
             Parameter.text("topic", "The name of the topic.").required();
 
+    private static final Parameter PURGE =
+            Parameter.flag("purge", "Deletes it for good, with the trashed topics of the same name.");
+
     /// `records` is the number of offsets in the partitions that have a leader.
     private record TopicRow(
             String name,
@@ -96,8 +99,8 @@ public record TopicRoutes(ClientPool clients) {
                                         Parameter.Type.SETTINGS,
                                         "Settings by name. Null restores the default."))
                         .action(this::alter),
-                Route.delete("/v1/topics/{topic}", WRITE, "Deletes a topic and its records.")
-                        .with(TOPIC)
+                Route.delete("/v1/topics/{topic}", WRITE, "Deletes a topic, which moves to the trash.")
+                        .with(TOPIC, PURGE)
                         .action(this::delete));
     }
 
@@ -206,7 +209,9 @@ public record TopicRoutes(ClientPool clients) {
 
     private void delete(Call call) {
         Admin admin = clients.admin(call);
-        AdminResults.await(
-                admin.deleteTopics(List.of(named(admin, call).name())).all());
+        boolean purge = PURGE.isSet(call);
+        List<String> topic = List.of(named(admin, call).name());
+        AdminResults.await(admin.deleteTopics(topic).all());
+        if (purge) TrashRoutes.trash(clients, call).purge(topic);
     }
 }

@@ -5,6 +5,7 @@ import { Facts, Toned } from "../parts.js";
 import { href, withQuery } from "../place.js";
 import { tags, useRef } from "../view.js";
 import { FORMATS, SubjectLink } from "./schema-links.js";
+import { isProtected, PROTECTION } from "./topic-delete.js";
 
 const { a, div, span } = tags;
 const CHECKS = { id: "schema id", payload: "payload" };
@@ -56,6 +57,9 @@ function Validation(name, settings) {
   ];
 }
 
+const Protection = (name, settings) =>
+  a({ href: href(["topics", name, "settings"], { filter: PROTECTION }) }, isProtected(settings) ? "on" : "off");
+
 const recordsIn = (partitions) => partitions.reduce((sum, each) => sum + (each.highWatermark - each.logStartOffset), 0);
 
 export const TopicFacts = ({ name, topic, size, schemas, session }) =>
@@ -68,6 +72,7 @@ export const TopicFacts = ({ name, topic, size, schemas, session }) =>
       "Size on disk": Size(size),
       Partitions: count(topic.summary.partitions),
       Replicas: topic.summary.replicas,
+      "Deletion protection": schemas.settings ? Protection(name, schemas.settings) : "–",
       Subjects: Subjects(name, schemas, session),
       "Schema validation": schemas.settings ? Validation(name, schemas.settings) : "–",
     }),

@@ -1,6 +1,6 @@
 import { change, pathOf, useData } from "../api.js";
 import { bytes, chronik, oneLine } from "../format.js";
-import { Action, Deletion, Field, needs, Opener, useFields } from "../forms.js";
+import { Action, Field, needs, Opener, useFields } from "../forms.js";
 import { Command, counted, Loaded, pageOf, Pager, Row, Soft, Stack, Table, Tabs, Toned } from "../parts.js";
 import { href, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
@@ -8,6 +8,7 @@ import { GroupLink, TIME_LAG } from "./lag.js";
 import { MirrorNotice } from "./link-parts.js";
 import { Messages } from "./messages.js";
 import { Produce } from "./produce.js";
+import { isProtected, PROTECTION, TopicDeletion } from "./topic-delete.js";
 import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
 import { Settings } from "./topic-settings.js";
 
@@ -82,6 +83,7 @@ export const Topic = view(({ name, tab, query, session }) => {
   const size = useData(loaded.data && pathOf("topic", name, "/size"));
   const schemas = useTopicSchemas(name, loaded.data);
   const may = loaded.data?.may;
+  const protection = isProtected(schemas.settings) && { disabled: true, title: `Protected by ${PROTECTION}` };
   const mirror = loaded.data?.mirror;
   const readOnly = mirror && { disabled: true, title: "A mirror is read-only until it is promoted" };
   const address = (each) => href(each ? ["topics", name, each] : ["topics", name]);
@@ -91,7 +93,7 @@ export const Topic = view(({ name, tab, query, session }) => {
       h1(oneLine(name)),
       may && [
         Opener("Produce", "produce", null, { class: "main", ...needs(session, "WRITE", may), ...readOnly }),
-        Opener("Delete", "delete", null, needs(session, "DELETE", may)),
+        Opener("Delete", "delete", null, { ...needs(session, "DELETE", may), ...protection }),
       ],
     ),
     MirrorNotice(mirror),
@@ -105,16 +107,6 @@ export const Topic = view(({ name, tab, query, session }) => {
     query.do === "produce" &&
       loaded.data &&
       Produce({ name, at: query.on, raw: query.raw, subjects: schemas.subjects }),
-    query.do === "delete" &&
-      Deletion(
-        {
-          noun: "topic",
-          name,
-          act: () => change("DELETE", pathOf("topic", name)),
-          then: () => href(["topics"]),
-          command: chronik("topic delete", name),
-        },
-        Soft("This deletes all records of the topic on all nodes."),
-      ),
+    query.do === "delete" && loaded.data && TopicDeletion({ name, internal: loaded.data.summary.internal }),
   );
 });

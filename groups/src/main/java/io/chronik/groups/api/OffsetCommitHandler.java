@@ -66,7 +66,7 @@ record OffsetCommitHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadat
     private static OffsetCommitRequestTopic validPart(
             OffsetCommitRequestTopic topic, TopicImage known, OffsetCommitResponse.Builder answer) {
         OffsetCommitRequestTopic valid =
-                new OffsetCommitRequestTopic().setTopicId(topic.topicId()).setName(known.name());
+                new OffsetCommitRequestTopic().setTopicId(known.id()).setName(known.name());
         for (OffsetCommitRequestPartition partition : topic.partitions()) {
             int index = partition.partitionIndex();
             if (index >= 0 && index < known.partitions().size())

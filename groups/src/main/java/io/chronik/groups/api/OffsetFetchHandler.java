@@ -39,7 +39,8 @@ record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadata
     private CompletableFuture<OffsetFetchResponse> fetch(CoordinatorRequest call, OffsetFetchRequest body) {
         List<CompletableFuture<OffsetFetchResponseGroup>> fetches = new ArrayList<>();
         for (OffsetFetchRequestGroup group : body.groups()) {
-            fetches.add(fetchGroup(call, group, body.requireStable())
+            fetches.add(groups.whenOffsetsFollow(metadata.image(), group.groupId())
+                    .thenCompose(_ -> fetchGroup(call, group, body.requireStable()))
                     .exceptionally(failure -> OffsetFetchResponse.groupError(
                             group, Errors.forException(CoordinatorRequest.causeOf(failure)), call.version())));
         }

@@ -64,7 +64,7 @@ record TransactionalOffsetCommitHandler(CoordinatorTopic offsetsTopic, Groups gr
     private static TxnOffsetCommitRequestTopic validPart(
             TxnOffsetCommitRequestTopic topic, TopicImage known, TxnOffsetCommitResponse.Builder answer) {
         TxnOffsetCommitRequestTopic valid =
-                new TxnOffsetCommitRequestTopic().setTopicId(topic.topicId()).setName(known.name());
+                new TxnOffsetCommitRequestTopic().setTopicId(known.id()).setName(known.name());
         for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {
             int index = partition.partitionIndex();
             if (index >= 0 && index < known.partitions().size())

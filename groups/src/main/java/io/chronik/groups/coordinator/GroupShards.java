@@ -20,6 +20,7 @@ final class GroupShards implements CoordinatorShards {
     private final ClassicMembers members;
     private final GroupConfigs configs;
     private final GroupAdmission admission;
+    private final TrashedOffsets trashed;
     private TopicMetadata topics = new TopicMetadata();
     /// The newest image that the library did not take.
     private @Nullable ClusterImage missed;
@@ -36,6 +37,7 @@ final class GroupShards implements CoordinatorShards {
         this.members = members;
         this.configs = configs;
         this.admission = new GroupAdmission(ledgers, ports.partitionCount(), ports.timer());
+        this.trashed = new TrashedOffsets(library, ports.time());
         library.startup(ports::partitionCount);
     }
 
@@ -47,6 +49,10 @@ final class GroupShards implements CoordinatorShards {
         return admission;
     }
 
+    TrashedOffsets trashed() {
+        return trashed;
+    }
+
     /// Who waits for others of a classic group.
     ClassicMembers members() {
         return members;
@@ -54,6 +60,7 @@ final class GroupShards implements CoordinatorShards {
 
     @Override
     public void load(int partition, int leaderEpoch) {
+        trashed.onLoad(partition);
         library.onElection(partition, leaderEpoch);
     }
 
@@ -69,6 +76,7 @@ final class GroupShards implements CoordinatorShards {
         admission.onImage(image);
         configs.advanceTo(image, library);
         if (missed != null) tell(missed);
+        trashed.onImage(image);
         missed = tell(image) ? null : image;
     }
 
@@ -98,5 +106,6 @@ final class GroupShards implements CoordinatorShards {
     public void shutdown() {
         library.shutdown();
         admission.close();
+        trashed.close();
     }
 }

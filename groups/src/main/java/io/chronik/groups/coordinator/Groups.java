@@ -6,6 +6,8 @@ import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.ShardPorts;
+import io.chronik.metadata.ClusterImage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +33,7 @@ import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
@@ -153,6 +156,7 @@ public final class Groups {
             AuthorizableRequestContext context, OffsetCommitRequestData request) {
         return ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
+            shards.trashed().beforeCommit(request.groupId());
             return shards.admission()
                     .commit(request, () -> shards.library().commitOffsets(context, request, BufferSupplier.NO_CACHING));
         });
@@ -163,6 +167,7 @@ public final class Groups {
             AuthorizableRequestContext context, TxnOffsetCommitRequestData request) {
         return ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
+            shards.trashed().beforeCommit(request.groupId());
             return shards.admission()
                     .commit(
                             request,
@@ -188,7 +193,18 @@ public final class Groups {
     /// transaction is answered UNSTABLE_OFFSET_COMMIT (KIP-447), and reads wait for writes before them.
     public CompletableFuture<OffsetFetchResponseGroup> fetchOffsets(
             AuthorizableRequestContext context, OffsetFetchRequestGroup group, boolean requireStable) {
-        return call(groups -> groups.fetchOffsets(context, group, requireStable));
+        return call(groups -> groups.fetchOffsets(context, group, requireStable))
+                .thenApply(Groups::withoutParked);
+    }
+
+    private static OffsetFetchResponseGroup withoutParked(OffsetFetchResponseGroup fetched) {
+        List<OffsetFetchResponseTopics> topics = new ArrayList<>(fetched.topics());
+        return topics.removeIf(topic -> OffsetMoves.isParked(topic.name())) ? fetched.setTopics(topics) : fetched;
+    }
+
+    /// Completes when the group's offsets reflect the topics that `newest` shows as deleted and restored.
+    public CompletableFuture<Void> whenOffsetsFollow(ClusterImage newest, String groupId) {
+        return ask(shards -> shards.trashed().whenCurrent(groupId, newest));
     }
 
     public CompletableFuture<OffsetDeleteResponseData> deleteOffsets(

@@ -9,6 +9,7 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.ShardPorts;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
@@ -94,6 +95,7 @@ class CoordinatorFaultsTest {
         return Arrays.stream(Groups.class.getDeclaredMethods())
                 .filter(method -> method.getReturnType() == CompletableFuture.class
                         && method.getParameterCount() >= 2
+                        && method.getParameterTypes()[0] != ClusterImage.class
                         && Modifier.isPublic(method.getModifiers()));
     }
 

@@ -1,8 +1,11 @@
 package io.chronik.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.chronik.admin.extension.ExtensionClient;
+import io.chronik.admin.trash.TrashClient;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
@@ -15,6 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
@@ -224,6 +230,45 @@ class DiskFaultsTest {
             assertThatNothingIsLost(node, topic, acknowledged);
             // The log itself may not have had room for it; what came before the disk was full is enough.
             assertThat(said).isNotEmpty();
+        }
+    }
+
+    @Test
+    void theTrashGivesItsSpaceToProducersOldestFirst() throws Exception {
+        OwnDisk disk = OwnDisk.mount(directory, "tmpfs", 64);
+        assumeTrue(disk.isMounted(), "needs root");
+        try (disk;
+                NodeProcess node = Nodes.quick(NodeProcess.in(disk.root().resolve("node")))) {
+            node.start();
+            assumeTrue(node.isChronik());
+            try (Admin admin = Clients.admin(node);
+                    ExtensionClient client = new ExtensionClient(Map.of("bootstrap.servers", node.bootstrap()))) {
+                // Given a disk that two trashed topics have nearly filled
+                TrashClient trash = new TrashClient(client);
+                Topic older = createTopic(node);
+                Topic newer = createTopic(node);
+                Topic filling = createTopic(node);
+                append(node, older, "older", 100, 200_000);
+                append(node, newer, "newer", 10, 200_000);
+                Clients.get(admin.deleteTopics(List.of(older.name())).all());
+                Clients.get(admin.deleteTopics(List.of(newer.name())).all());
+                assertThat(trash.names()).hasSize(2);
+
+                // When less than a fifth of the disk is left, the older one goes
+                for (int i = 0; trash.names().size() == 2 && i < 200; i++) append(node, filling, "fill", 1, 200_000);
+                await().until(() -> trash.names().equals(Set.of(newer.name())));
+
+                // And when the disk is full, a deletion frees it
+                await().until(() ->
+                        append(node, filling, "fill", 1_000, 200_000).isEmpty()
+                                && trash.names().isEmpty());
+                Clients.get(admin.deleteTopics(List.of(filling.name())).all());
+
+                // Then
+                Topic next = createTopic(node);
+                await().until(() -> append(node, next, "after", 5, 200_000).size() == 5);
+                assertThatItSpeaksOf(node, "purged from the trash", older.name(), "reason=disk");
+            }
         }
     }
 }

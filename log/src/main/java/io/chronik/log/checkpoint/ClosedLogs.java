@@ -77,6 +77,11 @@ public final class ClosedLogs {
         return Optional.ofNullable(logs.remove(PartitionDirectory.name(topicId, partition)));
     }
 
+    /// The directory of a closed log has been renamed for its topic's new id.
+    public synchronized void rename(Uuid formerId, Uuid topicId, int partition) {
+        take(formerId, partition).ifPresent(log -> logs.put(PartitionDirectory.name(topicId, partition), log));
+    }
+
     /// Keeps `closed` for [#write()]. Returns false if it is too large, or has transaction state, which this format
     /// cannot hold.
     synchronized boolean add(Uuid topicId, int partition, ClosedLog closed) {

@@ -68,6 +68,14 @@ public final class HighWatermarks {
         if (known.remove(PartitionDirectory.name(topicId, partition)) != null) changed = true;
     }
 
+    /// A partition's topic has a new id. The file can wait for the next [#write()].
+    public synchronized void rename(Uuid formerId, Uuid topicId, int partition) {
+        Long highWatermark = known.remove(PartitionDirectory.name(formerId, partition));
+        if (highWatermark == null) return;
+        known.putIfAbsent(PartitionDirectory.name(topicId, partition), highWatermark);
+        changed = true;
+    }
+
     /// Rewrites the file if anything has changed.
     public synchronized void write() throws IOException {
         if (!changed) return;

@@ -2,6 +2,8 @@ package io.chronik.metadata.memory;
 
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TrashImage;
+import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.ScramKeys;
@@ -35,6 +37,8 @@ public final class MetadataCosts {
     /// count the same, because a write to an existing partition is never rejected for lack of memory.
     static final long REPLICA_BYTES = 5_000;
 
+    private static final long CLOSED_LOG_BYTES = 1_000;
+    private static final long OUTCOME_BYTES = 150;
     private static final long TOPIC_CONFIGS_BYTES = 300;
     /// The group coordinator keeps every setting of a group that has one of its own.
     private static final long GROUP_CONFIGS_BYTES = 3_000;
@@ -83,6 +87,16 @@ public final class MetadataCosts {
                         topic -> topic(topic.name())
                                 + partitions(topic.partitions().size()))
                 + sum(image.links().mirrors().values(), mirror -> MIRROR_BYTES + text(mirror.topic()));
+    }
+
+    /// A topic in the trash has no open log. A node keeps only a summary of each closed one.
+    public static long trashed(TrashedTopic topic, TrashImage trash) {
+        return topic(topic.name())
+                + (PARTITION_BYTES + CLOSED_LOG_BYTES) * topic.partitions().size()
+                + configs(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), topic.configs())
+                + sum(
+                        trash.deletionsOf(topic.id()),
+                        one -> OUTCOME_BYTES * one.outcomes().size());
     }
 
     /// By node id.

@@ -116,7 +116,13 @@ public final class ControllerRequests {
                             request,
                             context,
                             STRICT_DELETE_TOPICS,
-                            quota -> DeleteTopics.decide(request, context.newest(), context.settings(), quota),
+                            quota -> DeleteTopics.decide(
+                                    request,
+                                    context.newest(),
+                                    context.settings(),
+                                    context.catalog(),
+                                    quota,
+                                    System.currentTimeMillis()),
                             DeleteTopicsResponseData::setThrottleTimeMs),
                     DeleteTopicsResponse::new);
 

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -60,6 +61,9 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
 
     private final OfflineReplicas offline;
     private final DeletedTopicNames formerTopics = new DeletedTopicNames();
+    private final TrashedReplicas trashed;
+    /// The replicas that have moved to the trash, until their logs are closed. A restore must not open them earlier.
+    private final Set<StoredPartition> closingForTrash = ConcurrentHashMap.newKeySet();
 
     /// `lanes` creates a lane with the given name, and `workers` may block on the disk. `maxLagMs` is
     /// `replica.lag.time.max.ms`. `memory` provides the pools for the producers and indexes of all replicas.
@@ -81,6 +85,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         this.offline =
                 new OfflineReplicas(nodeId, store, wallClock, new RegistryAccess(), lanes.apply("offline replicas"));
         this.opener = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, offline, memory);
+        this.trashed = new TrashedReplicas(nodeId, store);
         this.maintenance = new PartitionMaintenance(store, all(), memory.apply(MemoryKind.PRODUCERS));
     }
 
@@ -140,6 +145,7 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                     .ifPresentOrElse(
                             image -> assign(image, delta.partitionsOf(topic), steps),
                             () -> delta.before().topic(topic).ifPresent(gone -> delete(gone, steps)));
+            steps.purged.addAll(trashed.released(topic, delta));
         }
         for (Uuid topic : delta.topics()) {
             // The default of min.insync.replicas depends on the replication factor.
@@ -169,11 +175,17 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     /// The disk work that one image requires.
     private static final class Steps {
         final List<Partition> closed = new ArrayList<>();
+        final List<Partition> trashed = new ArrayList<>();
+        final List<StoredPartition> purged = new ArrayList<>();
         final SortedMap<Uuid, List<Integer>> opened = new TreeMap<>();
         final SortedSet<Uuid> configured = new TreeSet<>();
 
         boolean isEmpty() {
-            return closed.isEmpty() && opened.isEmpty() && configured.isEmpty();
+            return closed.isEmpty()
+                    && trashed.isEmpty()
+                    && purged.isEmpty()
+                    && opened.isEmpty()
+                    && configured.isEmpty();
         }
     }
 
@@ -196,7 +208,13 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         for (int index = 0; index < topic.partitions().size(); index++) {
             Partition partition = partitions.remove(new TopicIdPartition(topic.id(), index, topic.name()));
             if (partition == null) continue;
-            steps.closed.add(partition);
+            StoredPartition stored = new StoredPartition(topic.id(), index);
+            if (trashed.isNeeded(stored, latest)) {
+                closingForTrash.add(stored);
+                steps.trashed.add(partition);
+            } else {
+                steps.closed.add(partition);
+            }
             roles.end(partition);
         }
     }
@@ -204,11 +222,15 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     private CompletableFuture<Void> apply(Steps steps) {
         List<CompletableFuture<Void>> closing = new ArrayList<>();
         for (Partition partition : steps.closed) closing.add(delete(partition));
+        for (Partition partition : steps.trashed) closing.add(closeForTrash(partition));
         // Delete first, because the same directory may be opened again.
         return allOf(closing).thenComposeAsync(_ -> openAndConfigure(steps), workers);
     }
 
     private CompletableFuture<Void> openAndConfigure(Steps steps) {
+        steps.purged.stream()
+                .filter(stored -> !trashed.isNeeded(stored, latest))
+                .forEach(trashed::delete);
         List<CompletableFuture<Void>> running = new ArrayList<>();
         steps.opened.forEach((topic, indexes) -> {
             // Split a large topic, so that all workers open its logs.
@@ -233,10 +255,11 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
     }
 
     private void open(Uuid topicId, List<Integer> indexes) {
-        TopicImage topic = latest.topic(topicId).orElse(null);
+        ClusterImage image = latest;
+        TopicImage topic = image.topic(topicId).orElse(null);
         if (topic == null) return;
         ReplicaOpener.Settings topicSettings = settings(topic.name());
-        for (int index : indexes) {
+        for (int index : readyToOpen(topic, indexes, image)) {
             TopicIdPartition id = new TopicIdPartition(topicId, index, topic.name());
             if (partitions.containsKey(id) || !isHere(id)) continue;
             try {
@@ -252,13 +275,37 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         }
     }
 
+    /// Those of `indexes` that are closed, with their directories in place. A replica that is still closing is opened
+    /// by the later step of its restore.
+    private List<Integer> readyToOpen(TopicImage topic, List<Integer> indexes, ClusterImage image) {
+        List<Integer> closed = indexes.stream()
+                .filter(index -> !partitions.containsKey(new TopicIdPartition(topic.id(), index, topic.name())))
+                .filter(index -> !closingForTrash.contains(new StoredPartition(topic.id(), index)))
+                .toList();
+        try {
+            trashed.beforeOpening(topic, closed, image);
+            return closed;
+        } catch (LogFailure failure) {
+            for (int index : closed) {
+                offline.addUnreadable(new TopicIdPartition(topic.id(), index, topic.name()), failure);
+            }
+            return List.of();
+        }
+    }
+
     /// Applies the latest assignment, because an image that arrived while the log was opening did not find this
     /// replica.
     private void afterOpening(Partition partition) {
         ClusterImage image = latest;
         Optional<PartitionImage> state = assigned(partition.id(), image);
         if (state.isPresent()) roles.assign(partition, state.get(), image.links());
-        else if (partitions.remove(partition.id(), partition)) delete(partition).join();
+        else if (partitions.remove(partition.id(), partition)) {
+            (trashed.isNeeded(stored(partition), image) ? closeForTrash(partition) : delete(partition)).join();
+        }
+    }
+
+    private static StoredPartition stored(Partition partition) {
+        return new StoredPartition(partition.id().topicId(), partition.id().partition());
     }
 
     private Optional<PartitionImage> assigned(TopicIdPartition id) {
@@ -303,6 +350,20 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
                     else store.forgetHighWatermark(partition.id());
                 });
         partition.lane().execute(() -> done.complete(null));
+        return done;
+    }
+
+    /// Completes when the replica's log is closed. Its high watermark stays, so that a restore notices lost files.
+    private CompletableFuture<Void> closeForTrash(Partition partition) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        PartitionMaintenance.onLane(partition, "the log of a deleted topic did not close cleanly", () -> {
+            store.noteHighWatermark(partition.id(), partition.view().highWatermark());
+            partition.close();
+        });
+        partition.lane().execute(() -> {
+            closingForTrash.remove(stored(partition));
+            done.complete(null);
+        });
         return done;
     }
 
@@ -366,22 +427,14 @@ public final class PartitionRegistry implements ImageListener, AutoCloseable {
         }
     }
 
-    /// Quarantines the partitions on this disk that the metadata does not assign to this node.
+    /// Quarantines the partitions on this disk that the metadata neither assigns to this node nor has in the trash.
     private void quarantineStrays(ClusterImage image) {
         for (StoredPartition stored : store.stored()) {
-            Uuid topicId = stored.topicId();
-            boolean known = image.topic(topicId)
-                    .filter(topic -> stored.partition() < topic.partitions().size())
-                    .filter(topic -> topic.partitions()
-                            .get(stored.partition())
-                            .replicas()
-                            .contains(nodeId))
-                    .isPresent();
-            if (known) continue;
+            if (trashed.isNeeded(stored, image)) continue;
             LOG.atWarn()
                     .addKeyValue("partition", stored)
                     .log("the metadata assigns no replica of this partition to this node; quarantining its directory");
-            store.quarantine(topicId, stored.partition(), wallClock.nowMs());
+            store.quarantine(stored.topicId(), stored.partition(), wallClock.nowMs());
         }
     }
 

@@ -31,6 +31,8 @@ public interface PeerNetwork extends AutoCloseable {
         LINK_PROBES,
         /// The demands by which nodes divide a link's throttle.
         LINK_THROTTLE,
+        /// Asks what a node's disk has of the trashed topics.
+        TRASH,
         PROBE
     }
 

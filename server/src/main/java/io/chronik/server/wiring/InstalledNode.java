@@ -13,6 +13,7 @@ import io.chronik.server.history.StatsHistory;
 import io.chronik.server.impersonation.InternalClient;
 import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.security.NodeSecurity;
+import io.chronik.server.trash.NodeTrash;
 import java.util.List;
 
 /// The phase in which security takes effect and the features are installed. It must precede the node's registration:
@@ -44,6 +45,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 joined.quorum().controller(),
                 joined.membership().member().session(),
                 resources.store());
+        NodeTrash.install(cluster, resources.store(), resources.clock());
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 

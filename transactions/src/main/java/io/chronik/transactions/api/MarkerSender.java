@@ -6,6 +6,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.server.peer.PeerNetwork;
 import io.chronik.transactions.coordinator.MarkerWriter;
+import io.chronik.transactions.coordinator.MarkerWriter.End;
 import io.chronik.transactions.coordinator.Transaction;
 import io.chronik.transactions.coordinator.TransactionMeter;
 import io.chronik.transactions.coordinator.TransactionMeter.Count;
@@ -41,6 +42,7 @@ final class MarkerSender implements MarkerWriter {
     private final int nodeId;
     private final Supplier<ClusterImage> image;
     private final MarkerAppends local;
+    private final TrashedMarkers trashed;
     private final PeerLeaders peers;
     private final Lane timers;
     private final TransactionMeter meter;
@@ -54,12 +56,14 @@ final class MarkerSender implements MarkerWriter {
             int nodeId,
             Supplier<ClusterImage> image,
             MarkerAppends local,
+            TrashedMarkers trashed,
             PeerLeaders peers,
             Lane timers,
             TransactionMeter meter) {
         this.nodeId = nodeId;
         this.image = image;
         this.local = local;
+        this.trashed = trashed;
         this.peers = peers;
         this.timers = timers;
         this.meter = meter;
@@ -90,11 +94,24 @@ final class MarkerSender implements MarkerWriter {
         }
 
         void send(Set<TopicPartition> partitions) {
-            Map<Integer, List<TopicPartition>> byLeader = new HashMap<>();
             ClusterImage now = image.get();
+            trashed.record(end, partitions, now)
+                    .ifPresentOrElse(recorded -> sendAfter(recorded, partitions), () -> send(partitions, now));
+        }
+
+        /// The markers follow the recorded outcome, so a topic that is restored meanwhile gets one or the other.
+        private void sendAfter(CompletableFuture<?> recorded, Set<TopicPartition> partitions) {
+            var _ = recorded.whenComplete((_, failure) -> {
+                if (failure == null) send(partitions);
+                else partitions.forEach(partition -> retry(partition, Errors.forException(failure)));
+            });
+        }
+
+        private void send(Set<TopicPartition> partitions, ClusterImage now) {
+            Map<Integer, List<TopicPartition>> byLeader = new HashMap<>();
             for (TopicPartition partition : partitions) {
                 Optional<PartitionImage> known = now.partition(partition);
-                if (known.isEmpty()) onAnswer(partition, Errors.NONE); // It was deleted, with all that it had.
+                if (known.isEmpty()) onAnswer(partition, Errors.NONE); // Its topic was deleted.
                 else
                     byLeader.computeIfAbsent(known.get().leader(), _ -> new ArrayList<>())
                             .add(partition);

@@ -59,7 +59,14 @@ public final class TransactionApis implements ApiHandler {
 
         transactions = factory.create(
                 ids,
-                new MarkerSender(node.nodeId, metadata::image, markers, leaders, timers, node.meter),
+                new MarkerSender(
+                        node.nodeId,
+                        metadata::image,
+                        markers,
+                        new TrashedMarkers(metadata),
+                        leaders,
+                        timers,
+                        node.meter),
                 () -> FeatureUpdates.level(metadata.image(), FeatureUpdates.TRANSACTIONS));
         client = new TransactionCoordinatorClient(node.nodeId, transactions, topic, leaders, timers);
         producers = new ProducerHandlers(node.coordinators, transactions);

@@ -22,6 +22,7 @@ public interface MarkerWriter {
             boolean commits,
             short version,
             Set<TopicPartition> partitions,
+            long startMs,
             BooleanSupplier isWanted) {
         private static final Comparator<TopicPartition> ORDER =
                 Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);

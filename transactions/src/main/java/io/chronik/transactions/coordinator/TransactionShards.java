@@ -186,6 +186,7 @@ final class TransactionShards implements CoordinatorShards {
                 ending.commits(),
                 ending.version(),
                 ending.partitions(),
+                ending.startMs(),
                 () -> Objects.equals(epochs.get(partition), epoch));
         var _ = services.markers.write(end).whenComplete((_, failure) -> {
             if (failure == null) complete(id, ending, end);

@@ -80,6 +80,7 @@ public final class ConfigAlteration {
         checkName(resource);
         checkChangeable(resource, set, removed);
         set.forEach((name, value) -> checkSetting(resource, name, value));
+        TrashSettings.checkSupported(image, set.keySet());
         checkExists(resource);
         SortedMap<String, String> changed = new TreeMap<>(set);
         List<String> gone = new ArrayList<>(removed);

@@ -7,6 +7,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
@@ -115,6 +116,8 @@ public final class NodeLifecycle {
         ElectionRule rule =
                 lostData ? PartitionElections::onNewDisk : (elections, nodeId) -> elections.onRegistered(nodeId, heard);
         List<Command> commands = new ArrayList<>(initialMetadataVersion(process));
+        // First, so that no image shows the new disk as an in-sync replica of a trashed partition.
+        if (lostData) commands.addAll(TrashCommand.onDataLost(image, process.nodeId()));
         commands.addAll(withElections(new Command.AddNode(node), rule, process.nodeId()));
         commands.addAll(BalancingTriggers.onRegistration(image, process.nodeId()));
         return new Decision<>(commands, new Registered(epoch, lostData));

@@ -5,6 +5,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.controller.ControllerSettings;
@@ -68,6 +69,7 @@ public final class UnregisterNode {
         }
         if (!needed.isEmpty()) throw new InvalidRequestException(rejection(node.id(), needed));
         forgetDrain(node).ifPresent(commands::add);
+        commands.addAll(TrashCommand.onDataLost(image, node.id()));
         commands.add(new Command.RemoveNode(node.id(), node.epoch()));
         return new Decision<>(commands, true);
     }

@@ -8,6 +8,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.controller.configs.ConfigAlteration;
 import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
@@ -86,6 +87,8 @@ public final class RecoveryPlanner {
     /// With the id of the directory that was inspected, so that the node's own registration keeps it in its ISRs.
     private void register(Survivor survivor, long epoch) {
         Optional<NodeImage> known = before.node(survivor.nodeId());
+        if (known.filter(node -> node.directoryId().equals(survivor.directoryId()))
+                .isEmpty()) TrashCommand.onDataLost(image, survivor.nodeId()).forEach(this::apply);
         apply(new Command.AddNode(new NodeImage(
                 survivor.nodeId(),
                 epoch,
@@ -102,6 +105,7 @@ public final class RecoveryPlanner {
 
     private void remove(int nodeId) {
         removeSettings(nodeId, OF_THE_DISK);
+        TrashCommand.onDataLost(image, nodeId).forEach(this::apply);
         apply(new Command.RemoveNode(nodeId, before.node(nodeId).orElseThrow().epoch()));
     }
 

@@ -13,6 +13,7 @@ import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.controller.configs.SchemaValidationCheck;
+import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -203,6 +204,7 @@ public final class CreateTopics {
                     "Null value not supported for topic configs: " + String.join(",", withoutValue));
         }
         configs.forEach(this::checkConfig);
+        TrashSettings.checkSupported(image, configs.keySet());
         InternalTopics.checkConfigs(topic.name(), configs);
         SchemaValidationCheck.check(image, Map.of(), configs);
         return configs;

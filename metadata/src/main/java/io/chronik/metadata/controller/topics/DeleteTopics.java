@@ -4,8 +4,11 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashCommand;
+import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.link.MirrorRules;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +26,7 @@ import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicRe
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/// DeleteTopics, by name (all versions) and by id (version 6).
+/// DeleteTopics, by name (all versions) and by id (version 6). Topics move to the trash, if there is one.
 public final class DeleteTopics {
     private final ClusterImage image;
     private final DeleteTopicsResponseData response = new DeleteTopicsResponseData();
@@ -32,7 +35,12 @@ public final class DeleteTopics {
 
     private final PartitionMutationQuota quota;
 
-    private DeleteTopics(ClusterImage image, PartitionMutationQuota quota) {
+    private final boolean usesTrash;
+    private final long nowMs;
+
+    private DeleteTopics(ClusterImage image, PartitionMutationQuota quota, boolean usesTrash, long nowMs) {
+        this.usesTrash = usesTrash;
+        this.nowMs = nowMs;
         this.image = image;
         this.quota = quota;
     }
@@ -42,10 +50,13 @@ public final class DeleteTopics {
             DeleteTopicsRequestData request,
             ClusterImage image,
             ControllerSettings settings,
-            PartitionMutationQuota quota) {
+            ConfigCatalog catalog,
+            PartitionMutationQuota quota,
+            long nowMs) {
         List<DeleteTopicState> topics = new ArrayList<>(request.topics());
         request.topicNames().forEach(name -> topics.add(new DeleteTopicState().setName(name)));
-        DeleteTopics decision = new DeleteTopics(image, quota);
+        DeleteTopics decision =
+                new DeleteTopics(image, quota, TrashSettings.retentionMs(image, settings, catalog) > 0, nowMs);
         if (settings.topicDeletion()) {
             decision.delete(topics);
         } else {
@@ -99,7 +110,7 @@ public final class DeleteTopics {
                     Errors.INVALID_REQUEST,
                     "The provided topic name maps to an ID that was already supplied.");
         } else if (mayDelete(requested, topic.get())) {
-            commands.add(new Command.DeleteTopic(topic.get().id()));
+            commands.add(deletion(topic.get()));
             response.responses()
                     .add(new DeletableTopicResult()
                             .setName(topic.get().name())
@@ -108,7 +119,22 @@ public final class DeleteTopics {
         }
     }
 
+    /// An internal topic skips the trash. Its coordinator creates it again at once, and cannot use another name.
+    private Command deletion(TopicImage topic) {
+        return usesTrash && !InternalTopics.contains(topic.name())
+                ? new TrashCommand.TrashTopic(topic.id(), nowMs)
+                : new Command.DeleteTopic(topic.id());
+    }
+
     private boolean mayDelete(DeleteTopicState requested, TopicImage topic) {
+        if (TrashSettings.isProtected(image, topic.name())) {
+            reject(
+                    requested,
+                    Errors.POLICY_VIOLATION,
+                    "The topic " + topic.name() + " is protected against deletion. To delete it, first set "
+                            + TrashSettings.PROTECTION + "=false on the topic.");
+            return false;
+        }
         Optional<String> mirrored = MirrorRules.deletionProblem(image.links(), topic.id());
         if (mirrored.isPresent()) {
             reject(requested, Errors.POLICY_VIOLATION, mirrored.get());

@@ -7,6 +7,7 @@ import static io.chronik.metadata.controller.Images.withTopic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import java.util.List;
@@ -30,7 +31,7 @@ class DeleteTopicsTest {
 
         // When
         Decision<DeleteTopicsResponseData> decision =
-                DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
+                DeleteTopics.decide(request, image, SETTINGS, new KafkaConfigCatalog(), PartitionMutationQuota.NONE, 0);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -45,7 +46,7 @@ class DeleteTopicsTest {
 
         // When
         Decision<DeleteTopicsResponseData> decision =
-                DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
+                DeleteTopics.decide(request, image, SETTINGS, new KafkaConfigCatalog(), PartitionMutationQuota.NONE, 0);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_ID);
@@ -63,7 +64,7 @@ class DeleteTopicsTest {
 
         // When
         Decision<DeleteTopicsResponseData> decision =
-                DeleteTopics.decide(request, image, SETTINGS, PartitionMutationQuota.NONE);
+                DeleteTopics.decide(request, image, SETTINGS, new KafkaConfigCatalog(), PartitionMutationQuota.NONE, 0);
 
         // Then
         assertThat(errors(decision)).hasSize(3).containsOnly(Errors.INVALID_REQUEST);
@@ -74,7 +75,12 @@ class DeleteTopicsTest {
     void aTopicNamedAndGivenByIdGoesOnce() {
         // When
         Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(
-                request(byName("orders"), byId(orders)), image, SETTINGS, PartitionMutationQuota.NONE);
+                request(byName("orders"), byId(orders)),
+                image,
+                SETTINGS,
+                new KafkaConfigCatalog(),
+                PartitionMutationQuota.NONE,
+                0);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.NONE, Errors.INVALID_REQUEST);
@@ -87,8 +93,8 @@ class DeleteTopicsTest {
         ControllerSettings disabled = new ControllerSettings(1, 1, false, Map.of());
 
         // When
-        Decision<DeleteTopicsResponseData> decision =
-                DeleteTopics.decide(request(byName("orders")), image, disabled, PartitionMutationQuota.NONE);
+        Decision<DeleteTopicsResponseData> decision = DeleteTopics.decide(
+                request(byName("orders")), image, disabled, new KafkaConfigCatalog(), PartitionMutationQuota.NONE, 0);
 
         // Then
         assertThat(errors(decision)).containsExactly(Errors.TOPIC_DELETION_DISABLED);

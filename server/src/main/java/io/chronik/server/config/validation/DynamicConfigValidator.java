@@ -6,6 +6,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.UpdateMode;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
+import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.server.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,8 +23,11 @@ import org.apache.kafka.common.requests.ApiError;
 /// existence. Only the node knows its static settings, and which settings it can change at run time.
 public final class DynamicConfigValidator {
     /// The authorizer and the controller ignore per-node dynamic values.
-    private static final Set<String> ONLY_FOR_ALL_NODES =
-            Set.of("super.users", "allow.everyone.if.no.acl.found", "unclean.leader.election.enable");
+    private static final Set<String> ONLY_FOR_ALL_NODES = Set.of(
+            "super.users",
+            "allow.everyone.if.no.acl.found",
+            "unclean.leader.election.enable",
+            TrashSettings.RETENTION_MS);
 
     private final KafkaConfigCatalog catalog;
     private final NodeConfig node;

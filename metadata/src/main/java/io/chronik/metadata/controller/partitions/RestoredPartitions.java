@@ -1,0 +1,82 @@
+package io.chronik.metadata.controller.partitions;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.PartitionImage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/// Gives the partitions of a trashed topic their state after a restore. Nobody has elected leaders for them
+/// meanwhile, and their nodes may have gone.
+///
+/// Only a replica that was in the ISR at the deletion and still has its data may lead, because only those have every
+/// committed record. The replicas of nodes that were removed are replaced, and catch up like any other.
+public final class RestoredPartitions {
+    private final ClusterImage image;
+    private final PartitionElections elections;
+    private final ReplicaTargets targets;
+    private final int leaderEpoch;
+
+    /// `leaderEpoch` is greater than any that the topic has had.
+    public RestoredPartitions(ClusterImage image, int leaderEpoch) {
+        this.image = image;
+        this.elections = new PartitionElections(image, _ -> false);
+        this.targets = new ReplicaTargets(image);
+        this.leaderEpoch = leaderEpoch;
+    }
+
+    /// The state of a partition whose replicas `inSync`, at least one, have all its committed records. It has no
+    /// leader if all of those are down.
+    public PartitionImage clean(PartitionImage trashed, List<Integer> inSync) {
+        List<Integer> alive = inSync.stream().filter(elections::mayLead).toList();
+        int leader = alive.contains(trashed.leader())
+                ? trashed.leader()
+                : alive.stream().findFirst().orElse(PartitionImage.NO_LEADER);
+        PartitionImage placed = onRegisteredNodes(trashed);
+        PartitionImage state = new PartitionImage(
+                placed.replicas(),
+                placed.adding(),
+                placed.removing(),
+                alive.isEmpty() ? inSync : alive,
+                leader,
+                leaderEpoch,
+                trashed.partitionEpoch() + 1,
+                trashed.uncleanEpoch());
+        return Reassignments.next(state, elections::mayLead).orElse(state);
+    }
+
+    /// The state of a partition that has lost all its in-sync replicas: an unclean election among the others,
+    /// preferably of one that `hasData`. Empty if no node can lead it.
+    public Optional<PartitionImage> unclean(PartitionImage trashed, IntPredicate hasData) {
+        List<Integer> replicas = onRegisteredNodes(trashed).replicas();
+        return replicas.stream()
+                .filter(elections::mayLead)
+                .min(Comparator.comparing(node -> !hasData.test(node)))
+                .map(leader -> new PartitionImage(
+                        replicas,
+                        List.of(),
+                        List.of(),
+                        List.of(leader),
+                        leader,
+                        leaderEpoch,
+                        trashed.partitionEpoch() + 1,
+                        leaderEpoch));
+    }
+
+    private PartitionImage onRegisteredNodes(PartitionImage trashed) {
+        List<Integer> gone = trashed.replicas().stream()
+                .filter(node -> image.node(node).isEmpty())
+                .toList();
+        if (gone.isEmpty()) return trashed;
+        // A reassignment that has lost a node is abandoned, and all remaining replicas stay.
+        List<Integer> replicas = new ArrayList<>(Reassignments.without(trashed.replicas(), gone));
+        while (replicas.size() < Reassignments.target(trashed).size()) {
+            Optional<Integer> next = targets.next(replicas, replicas);
+            if (next.isEmpty()) break;
+            replicas.add(next.get());
+        }
+        return new PartitionImage(replicas, List.of(), PartitionImage.NO_LEADER, 0, 0);
+    }
+}

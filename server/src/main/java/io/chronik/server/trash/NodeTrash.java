@@ -1,0 +1,85 @@
+package io.chronik.server.trash;
+
+import io.chronik.admin.trash.TrashRequest;
+import io.chronik.base.Lazy;
+import io.chronik.log.LogStore;
+import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.TrashImage;
+import io.chronik.metadata.TrashedTopic;
+import io.chronik.replication.Partition;
+import io.chronik.replication.WallClock;
+import io.chronik.server.extension.Extensions;
+import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.metrics.MetricFamilies;
+import io.chronik.server.partitions.LeadershipListener;
+import java.util.Collection;
+import java.util.List;
+
+/// Connects the trash to a node. Its parts are built when a topic is first deleted, or a client first asks.
+public final class NodeTrash {
+    private final ClusterContext cluster;
+    private final Lazy<TrashFiles> files;
+    private final Lazy<TrashSweeper> sweeper;
+    private final Lazy<RestoredTransactions> transactions;
+
+    private NodeTrash(ClusterContext cluster, LogStore store, WallClock clock) {
+        this.cluster = cluster;
+        this.files = new Lazy<>(() -> new TrashFiles(store.closed(), cluster.metadata()));
+        this.sweeper = new Lazy<>(() -> new TrashSweeper(cluster, store, files.get(), clock));
+        this.transactions = new Lazy<>(() -> RestoredTransactions.of(
+                cluster.metadata()::image, clock, cluster.node().config().settings()));
+    }
+
+    /// Call in the install phase.
+    public static void install(ClusterContext cluster, LogStore store, WallClock clock) {
+        NodeTrash trash = new NodeTrash(cluster, store, clock);
+        Extensions.serve(cluster, TrashRequest.TAG, () -> new TrashService(cluster, trash.files.get(), clock));
+        Extensions.decide(cluster, TrashChange.TAG, () -> TrashChange.DECISION);
+        cluster.apis()
+                .addInterBrokerExtension(
+                        TrashRequest.TAG,
+                        request -> request.offLoop(
+                                request.guarded(() -> TrashCopies.respond(request, trash.files.get()))));
+        cluster.metadata().addListener(trash::onImage);
+        cluster.replicas().addLeadershipListener(trash.new Elections());
+        cluster.node().metrics().register(trash::collect);
+        cluster.node()
+                .health()
+                .add(() -> trash.sweeper.ifBuilt().map(TrashSweeper::findings).orElse(List.of()));
+    }
+
+    private void onImage(ImageDelta delta) {
+        boolean isUsed = !delta.after().trash().topics().isEmpty()
+                || !delta.before().trash().topics().isEmpty();
+        if (isUsed) sweeper.get().onImage(delta);
+    }
+
+    private final class Elections implements LeadershipListener {
+        @Override
+        public void onLeading(Partition partition, int leaderEpoch) {
+            TrashImage trash = cluster.metadata().image().trash();
+            if (trash.deletionsOf(partition.id().topicId()).isEmpty()) return;
+            transactions.get().end(partition, leaderEpoch);
+        }
+
+        @Override
+        public void onNotLeading(Partition partition, int leaderEpoch) {}
+    }
+
+    private void collect(MetricFamilies families) {
+        Collection<TrashedTopic> topics =
+                cluster.metadata().image().trash().topics().values();
+        families.gauge("chronik_trash_topics", "Deleted topics that can be restored.")
+                .add(topics.size());
+        families.gauge("chronik_trash_size_bytes", "Disk space that the trash takes on this node.")
+                .add(topics.stream()
+                        .mapToLong(topic -> files.get().sizeBytes(topic))
+                        .sum());
+        MetricFamilies.Family purged = families.counter(
+                "chronik_trash_purged_topics",
+                "Topics that this node has had purged from the trash: `expired`, or early for `disk` space or a `limit`.",
+                "reason");
+        sweeper.ifBuilt()
+                .ifPresent(built -> built.purgedCounts().forEach((reason, count) -> purged.add(count, reason)));
+    }
+}

@@ -1,0 +1,271 @@
+package io.chronik.server.trash;
+
+import io.chronik.admin.extension.Extension;
+import io.chronik.admin.trash.TrashRequest;
+import io.chronik.admin.trash.TrashRequest.DescribeTrash;
+import io.chronik.admin.trash.TrashRequest.ListTrash;
+import io.chronik.admin.trash.TrashRequest.PurgeFromTrash;
+import io.chronik.admin.trash.TrashRequest.RestoreFromTrash;
+import io.chronik.admin.trash.TrashResponse;
+import io.chronik.admin.trash.TrashResponse.PurgedTopic;
+import io.chronik.admin.trash.TrashResponse.PurgedTopics;
+import io.chronik.admin.trash.TrashResponse.RestoredTopic;
+import io.chronik.admin.trash.TrashResponse.TrashContents;
+import io.chronik.admin.trash.TrashResponse.TrashEntry;
+import io.chronik.admin.trash.TrashResponse.TrashStatus;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.configs.TrashSettings;
+import io.chronik.metadata.controller.trash.RestoreDecision;
+import io.chronik.metadata.controller.trash.TrashPurges;
+import io.chronik.replication.WallClock;
+import io.chronik.server.authorization.AdminChange;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.controller.MetadataService;
+import io.chronik.server.extension.ExtensionService;
+import io.chronik.server.feature.ClusterContext;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.resource.ResourceType;
+
+/// Serves the clients' requests about the trash, on whichever node receives them.
+///
+/// A listing shows the topics that the client may describe. A purge needs DELETE. A restore needs DELETE on the old
+/// name and CREATE on the new one; if they differ, also READ on the old one, and no [AdditionalReaders].
+final class TrashService implements ExtensionService<TrashRequest, TrashResponse> {
+    private static final Permission DESCRIBE = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
+    private static final Permission READ = Permission.of(ResourceType.TOPIC, AclOperation.READ);
+    private static final Permission DELETE = Permission.of(ResourceType.TOPIC, AclOperation.DELETE);
+    private static final Permission CREATE =
+            Permission.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
+    private static final int READERS_IN_MESSAGE = 10;
+
+    private final ClusterContext cluster;
+    private final MetadataService metadata;
+    private final TrashFiles files;
+    private final WallClock clock;
+
+    TrashService(ClusterContext cluster, TrashFiles files, WallClock clock) {
+        this.cluster = cluster;
+        this.metadata = cluster.metadata();
+        this.files = files;
+        this.clock = clock;
+    }
+
+    @Override
+    public Extension<TrashRequest, TrashResponse> extension() {
+        return TrashRequest.extension();
+    }
+
+    @Override
+    public void authorize(TrashRequest request, ClientPermissions permissions) {
+        switch (request) {
+            case DescribeTrash _, ListTrash _ -> {}
+            case PurgeFromTrash purge ->
+                purge.topics().forEach(topic -> ExtensionService.require(permissions, DELETE.on(topic)));
+            case RestoreFromTrash restore -> {
+                ExtensionService.require(permissions, DELETE.on(restore.topic()));
+                ExtensionService.require(permissions, CREATE.on(newName(restore)));
+                if (renames(restore)) ExtensionService.require(permissions, READ.on(restore.topic()));
+            }
+        }
+    }
+
+    @Override
+    public TrashResponse handle(TrashRequest request, ClientPermissions permissions) {
+        return switch (request) {
+            case DescribeTrash() -> status(metadata.image());
+            case ListTrash(boolean withSizes) -> list(withSizes, permissions);
+            case RestoreFromTrash restore -> restore(restore, permissions);
+            case PurgeFromTrash purge -> purge(purge);
+        };
+    }
+
+    private TrashStatus status(ClusterImage image) {
+        if (MetadataVersions.finalized(image) < MetadataVersions.OPERATIONS) {
+            return new TrashStatus(
+                    0, Optional.of(MetadataVersions.notFinalized(image, MetadataVersions.OPERATIONS, "The trash")));
+        }
+        long retentionMs = Long.parseLong(
+                nodeValue(image, TrashSettings.RETENTION_MS).orElseThrow().strip());
+        return new TrashStatus(
+                retentionMs,
+                retentionMs > 0
+                        ? Optional.empty()
+                        : Optional.of("The trash is switched off (" + TrashSettings.RETENTION_MS + "=0)."));
+    }
+
+    private TrashContents list(boolean withSizes, ClientPermissions permissions) {
+        ClusterImage image = metadata.image();
+        TrashStatus status = status(image);
+        List<TrashedTopic> topics = image.trash().oldestFirst().reversed().stream()
+                .filter(topic -> permissions.isAllowed(DESCRIBE.on(topic.name())))
+                .toList();
+        TrashCopies copies =
+                withSizes && !topics.isEmpty() ? TrashCopies.ask(cluster, files, Optional.empty()) : TrashCopies.NONE;
+        return new TrashContents(
+                status,
+                topics.stream().map(topic -> entry(topic, copies, status)).toList(),
+                copies.missingNodes());
+    }
+
+    private static TrashEntry entry(TrashedTopic topic, TrashCopies copies, TrashStatus status) {
+        Map<Integer, Set<Integer>> missing = copies.missing(topic.id());
+        long lost = IntStream.range(0, topic.partitions().size())
+                .filter(index -> topic.partitions().get(index).isr().stream()
+                        .allMatch(node -> missing.getOrDefault(node, Set.of()).contains(index)))
+                .count();
+        return new TrashEntry(
+                topic.name(),
+                topic.id().toString(),
+                topic.partitions().size(),
+                copies.sizeBytes(topic.id()),
+                copies.replicatedBytes(topic.id()),
+                topic.deletedMs(),
+                topic.deletedMs() + Math.min(status.retentionMs(), Long.MAX_VALUE - topic.deletedMs()),
+                (int) lost);
+    }
+
+    private RestoredTopic restore(RestoreFromTrash request, ClientPermissions permissions) {
+        MetadataVersions.require(metadata.image(), MetadataVersions.OPERATIONS, "The trash");
+        TrashChange.DECISION.await(metadata, new TrashChange.CatchUp());
+        ClusterImage image = metadata.image();
+        List<TrashedTopic> named = image.trash().oldestFirst().stream()
+                .filter(topic -> topic.name().equals(request.topic()))
+                .filter(topic -> request.id().map(topic.id()::equals).orElse(true))
+                .toList();
+        if (named.isEmpty()) throw notInTrash(request.topic(), request.id());
+        TrashedTopic topic = named.getLast();
+        List<String> warnings = new ArrayList<>();
+        if (renames(request)) checkReaders(request, image, permissions).ifPresent(warnings::add);
+        TrashCopies copies = TrashCopies.ask(cluster, files, Optional.of(topic.id()));
+        var decided = new RestoreDecision.Request(
+                topic.id(),
+                newName(request),
+                Uuid.randomUuid(),
+                request.configs(),
+                request.force(),
+                copies.missing(topic.id()),
+                clock.nowMs());
+        RestoreDecision.Restored restored = TrashChange.DECISION
+                .await(metadata, new TrashChange.Restore(decided))
+                .restored()
+                .orElseThrow();
+        warnings.addAll(restored.warnings());
+        if (named.size() > 1) {
+            warnings.add("The trash had " + named.size() + " topics named " + topic.name()
+                    + ". This is the last one, deleted at "
+                    + Instant.ofEpochMilli(topic.deletedMs()).truncatedTo(ChronoUnit.SECONDS)
+                    + ". `chronik topic trash` lists the others, and --id picks one.");
+        }
+        return new RestoredTopic(
+                newName(request),
+                restored.topicId().toString(),
+                topic.partitions().size(),
+                copies.sizeBytes(topic.id()),
+                warnings);
+    }
+
+    /// Only a client that could change the ACLs anyway may insist. Returns the warning for that case.
+    private Optional<String> checkReaders(RestoreFromTrash request, ClusterImage image, ClientPermissions permissions) {
+        if (!cluster.security().isAuthorizationEnabled()) return Optional.empty();
+        boolean allowIfNoAcl = nodeValue(image, "allow.everyone.if.no.acl.found")
+                .map(value -> Boolean.parseBoolean(value.strip()))
+                .orElse(false);
+        SortedSet<String> readers =
+                AdditionalReaders.of(image.security().acls(), request.topic(), newName(request), allowIfNoAcl);
+        if (readers.isEmpty()) return Optional.empty();
+        boolean managesAcls =
+                permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
+        String who = managesAcls
+                ? readers.stream().limit(READERS_IN_MESSAGE).collect(Collectors.joining(", "))
+                : "other principals";
+        String problem = "The ACLs let " + who + " read " + newName(request) + " but not " + request.topic() + ".";
+        if (managesAcls && request.force()) return Optional.of(problem);
+        throw new TopicAuthorizationException(problem + " Choose another name, or change the ACLs. With ALTER on the"
+                + " cluster, --force accepts the additional readers.");
+    }
+
+    private PurgedTopics purge(PurgeFromTrash request) {
+        List<TrashPurges.Purged> purged = MetadataVersions.finalized(metadata.image()) < MetadataVersions.OPERATIONS
+                ? List.of()
+                : TrashChange.DECISION
+                        .await(metadata, new TrashChange.Purge(request.topics(), request.id()))
+                        .purged();
+        if (purged.isEmpty() && request.id().isPresent()) {
+            throw notInTrash(String.join(", ", request.topics()), request.id());
+        }
+        return new PurgedTopics(purged.stream()
+                .map(topic -> new PurgedTopic(topic.name(), topic.topicId().toString()))
+                .toList());
+    }
+
+    private UnknownTopicOrPartitionException notInTrash(String name, Optional<Uuid> id) {
+        String advice = status(metadata.image())
+                .disabledReason()
+                .orElse("`chronik topic trash` lists what it has, and the nodes' logs say what was purged.");
+        return new UnknownTopicOrPartitionException("The trash has no topic " + name
+                + id.map(one -> " with id " + one).orElse("") + ". " + advice);
+    }
+
+    @Override
+    public List<AdminChange> changes(TrashRequest request, short errorCode) {
+        return switch (request) {
+            case DescribeTrash _, ListTrash _ -> List.of();
+            case RestoreFromTrash restore ->
+                List.of(AdminChange.of("topic restored", errorCode)
+                        .with("topic", newName(restore))
+                        .with("deletedTopic", restore.topic())
+                        .with("forced", restore.force()));
+            case PurgeFromTrash purge ->
+                purge.topics().stream()
+                        .map(topic -> AdminChange.of("topic purged", errorCode).with("topic", topic))
+                        .toList();
+        };
+    }
+
+    @Override
+    public List<AdminChange> changes(TrashRequest request, TrashResponse response) {
+        short none = Errors.NONE.code();
+        if (!(response instanceof PurgedTopics(List<PurgedTopic> purged))) return changes(request, none);
+        return purged.stream()
+                .map(one -> AdminChange.of("topic purged", none)
+                        .with("topic", one.topic())
+                        .with("topicId", one.id()))
+                .toList();
+    }
+
+    private Optional<String> nodeValue(ClusterImage image, String setting) {
+        return new EffectiveConfig(
+                        new KafkaConfigCatalog(),
+                        image,
+                        cluster.nodeId(),
+                        cluster.node().config().settings().set())
+                .nodeValue(setting);
+    }
+
+    private static String newName(RestoreFromTrash request) {
+        return request.as().orElse(request.topic());
+    }
+
+    private static boolean renames(RestoreFromTrash request) {
+        return !newName(request).equals(request.topic());
+    }
+}
