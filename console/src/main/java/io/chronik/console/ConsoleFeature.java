@@ -21,6 +21,7 @@ public final class ConsoleFeature implements Feature {
             "/v1/session",
             "/v1/overview",
             "/v1/nodes",
+            "/v1/balancing",
             "/v1/topics",
             "/v1/trash",
             "/v1/groups",

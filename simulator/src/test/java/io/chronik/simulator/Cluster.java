@@ -14,6 +14,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
 import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.links.SimulatedLink;
+import io.chronik.simulator.oracle.BalancingOracle;
 import io.chronik.simulator.oracle.Oracle;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,13 +58,22 @@ public final class Cluster {
         this(seed, false);
     }
 
-    /// A cluster with a `mirror` has no coordinators, and all its producers write to that topic.
     Cluster(long seed, boolean mirror) {
+        this(seed, mirror, false);
+    }
+
+    /// Has more topics, none of them on its last node, and automatic moves.
+    static Cluster growing(long seed) {
+        return new Cluster(seed, false, true);
+    }
+
+    /// A cluster with a `mirror` has no coordinators, and all its producers write to that topic.
+    private Cluster(long seed, boolean mirror, boolean grows) {
         SeededRandom chance = new SeededRandom(seed, "cluster");
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
         this.faults = Faults.of(new SeededRandom(seed, "faults"));
         this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
-        int nodeCount = (int) chance.between(3, 5);
+        int nodeCount = (int) chance.between(grows ? 4 : 3, 5);
         SeededRandom ofGroups = new SeededRandom(seed, "groups");
         boolean hasGroups = ofGroups.percent(GROUPS_PERCENT) && !mirror;
         int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
@@ -73,11 +83,12 @@ public final class Cluster {
         if (stateCount > 0 && !hasGroups && ofTransactions.percent(60)) offsetsCount = 1;
         this.topics = new SimulatedTopics(
                 chance,
-                nodeCount,
+                grows ? nodeCount - 1 : nodeCount,
+                (int) (grows ? chance.between(6, 10) : 0),
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions));
         if (mirror) topics.addMirror();
-        this.controllerSettings = controllerSettings(faults);
+        this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
         for (int id = 1; id <= nodeCount; id++)
             nodes.add(new SimulatedNode(id, this, new SeededRandom(seed, "node " + id)));
@@ -93,14 +104,16 @@ public final class Cluster {
         for (TransactionalId id : transactions.ids()) if (id.hasGroup()) groups.addTransactional(id.committed());
     }
 
-    private static ControllerSettings controllerSettings(Faults faults) {
+    private static ControllerSettings controllerSettings(Faults faults, boolean balances) {
         Map<String, String> properties = new TreeMap<>();
         properties.put("broker.session.timeout.ms", "300");
         properties.put("chronik.node.disconnect.grace.ms", Integer.toString(faults.disconnectGraceMs()));
         properties.put("controller.quorum.fetch.timeout.ms", "100");
         properties.put("auto.leader.rebalance.enable", Boolean.toString(faults.balancesLeaders()));
         properties.put("leader.imbalance.check.interval.seconds", "1");
-        properties.put("chronik.balancer.enable", "false"); // BalancingSimulation switches it on.
+        properties.put("chronik.balancer.enable", Boolean.toString(balances));
+        properties.put("chronik.balancer.delay.ms", "0");
+        properties.put("chronik.balancer.max.moves", Integer.toString(BalancingOracle.MAX_MOVES));
         return new ControllerSettings(1, 3, true, properties);
     }
 

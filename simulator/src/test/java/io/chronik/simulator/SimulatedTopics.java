@@ -68,9 +68,9 @@ public final class SimulatedTopics implements TopicSettingsSource {
         }
     }
 
-    SimulatedTopics(SeededRandom chance, int nodeCount, OfCoordinator offsets, OfCoordinator state) {
+    SimulatedTopics(SeededRandom chance, int nodeCount, int extraTopics, OfCoordinator offsets, OfCoordinator state) {
         this.segmentBytes = (int) chance.between(1_600, 8_000);
-        this.dataCount = (int) chance.between(1, 3);
+        this.dataCount = (int) chance.between(1, 3) + extraTopics;
         this.offsets = offsets;
         this.state = state;
         this.ids = new TopicIdPartition[count()];

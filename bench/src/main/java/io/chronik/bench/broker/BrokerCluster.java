@@ -78,6 +78,15 @@ public final class BrokerCluster implements Brokers {
         nodes.forEach(BrokerProcess::forgetPages);
     }
 
+    /// Starts a node more on loopback, which joins through the first. The caller closes it.
+    public BrokerProcess startJoining(Recipe recipe, Path work) {
+        List<Integer> ports = new ArrayList<>();
+        for (BrokerProcess node : nodes) ports.add(node.port());
+        ports.addAll(BrokerProcess.freePorts(1));
+        return BrokerProcess.start(
+                recipe, work, NodePlacement.onLoopback(ports.size(), ports).joining());
+    }
+
     public BrokerProcess node(int id) {
         return nodes.get(id - 1);
     }

@@ -96,6 +96,10 @@ public final class BrokerProcess implements Brokers {
         return seat.address();
     }
 
+    int port() {
+        return seat.ports().get(seat.id() - 1);
+    }
+
     public long pid() {
         return pid;
     }

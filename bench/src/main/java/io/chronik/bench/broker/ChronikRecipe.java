@@ -36,7 +36,9 @@ public record ChronikRecipe(Path launcher, Map<String, String> settings) impleme
         if (seat.listeners().isEmpty()) command.addAll(List.of("--listen", seat.address()));
         else command.addAll(List.of("--set", "listeners=" + seat.allListeners()));
         command.addAll(List.of("--internal", seat.internalAddress(), "--http", "off"));
-        if (!seat.isAlone())
+        if (seat.isJoining())
+            command.addAll(List.of("--node-id", Integer.toString(seat.id()), "--join", seat.internalAddress(0)));
+        else if (!seat.isAlone())
             command.addAll(List.of("--node-id", Integer.toString(seat.id()), "--cluster", seat.members()));
         if (!seat.isOnLoopback()) command.addAll(List.of("--set", "chronik.insecure.listener.allow=true"));
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));

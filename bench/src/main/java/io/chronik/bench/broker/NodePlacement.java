@@ -9,7 +9,12 @@ import java.util.stream.Stream;
 /// port. `namespace` is the prefix of its start command, and is empty outside a network namespace. `listeners` are
 /// additional client listeners, as NAME://host:port.
 public record NodePlacement(
-        int id, List<String> hosts, List<Integer> ports, List<String> namespace, List<String> listeners) {
+        int id,
+        List<String> hosts,
+        List<Integer> ports,
+        List<String> namespace,
+        List<String> listeners,
+        boolean isJoining) {
     private static final String LOOPBACK = "127.0.0.1";
 
     public NodePlacement {
@@ -20,7 +25,7 @@ public record NodePlacement(
     }
 
     public NodePlacement(int id, List<String> hosts, List<Integer> ports, List<String> namespace) {
-        this(id, hosts, ports, namespace, List.of());
+        this(id, hosts, ports, namespace, List.of(), false);
     }
 
     static NodePlacement alone(int port) {
@@ -32,7 +37,12 @@ public record NodePlacement(
     }
 
     NodePlacement with(List<String> more) {
-        return new NodePlacement(id, hosts, ports, namespace, more);
+        return new NodePlacement(id, hosts, ports, namespace, more, isJoining);
+    }
+
+    /// For a node that joins the cluster of the others.
+    NodePlacement joining() {
+        return new NodePlacement(id, hosts, ports, namespace, listeners, true);
     }
 
     /// All for clients, as the setting `listeners` has them.
@@ -53,7 +63,7 @@ public record NodePlacement(
         return internalAddress(id - 1);
     }
 
-    private String internalAddress(int index) {
+    String internalAddress(int index) {
         return hosts.get(index) + ":" + (ports.get(index) + 1);
     }
 

@@ -124,6 +124,7 @@ public final class Cases {
         clusterLoad(cases, "latency-1000-per-second", Loads.latency(1000, 1024, 1, Clusters.NODES));
         cases.add(new Case.Lifecycle("cluster-create-5000-topics", BOTH, 1, Clusters.createTopics(5_000)));
         cases.add(new Case.Lifecycle("cluster-idle", BOTH, 1, Clusters.idle()));
+        cases.add(new Case.Lifecycle("cluster-rebalance", ALONE, 1, Rebalances.threeToFour(64, 20)));
         cases.add(new Case.Lifecycle("cluster-quiet", ALONE, 1, HealthyClusterSoak.under(quietMinutes)));
         cases.add(new Case.Lifecycle("metadata-1000000-partitions", ALONE, 3, MetadataSize::measure));
         failover(cases, "kill-leader", Victim.LEADER, Fault.KILL);

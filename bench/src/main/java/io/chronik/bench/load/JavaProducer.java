@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.producer.Callback;
@@ -88,6 +89,18 @@ public final class JavaProducer {
             long records = acknowledged.get() - before;
             return Measured.of(records, records * value.length, took, cpu).with(latencies);
         }
+    }
+
+    /// Closed loop, until `running` is false and everything sent is acknowledged.
+    public void sendWhile(BooleanSupplier running) {
+        ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, value);
+        try (KafkaProducer<byte[], byte[]> producer = open()) {
+            while (running.getAsBoolean()) {
+                var _ = producer.send(record, (metadata, error) -> onAnswer(error));
+                checkFailure();
+            }
+        }
+        checkFailure();
     }
 
     /// Every 32nd record is timed, from `send` to its answer: timing all would cost the client more than it tells. In a

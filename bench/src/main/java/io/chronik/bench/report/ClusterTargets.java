@@ -117,6 +117,9 @@ final class ClusterTargets {
                 TOLD));
         bars.add(TargetRow.alone(
                 "three nodes, idle: CPU of the busiest, % of a core", "cluster-idle", CPU_PERCENT, below(1.5)));
+        String grow = "three nodes grow to four under full load: ";
+        bars.add(TargetRow.alone(grow + "throughput by that before", "cluster-rebalance", "rateRatio", atLeast(0.8)));
+        bars.add(TargetRow.alone(grow + "moves by the fewest", "cluster-rebalance", "movesRatio", atMost(1.1)));
         String quiet = "three nodes under full load for an hour: ";
         bars.add(TargetRow.alone(quiet + "elections of a controller", "cluster-quiet", "quorumElections", atMost(0)));
         bars.add(TargetRow.alone(quiet + "elections of a partition", "cluster-quiet", "partitionElections", atMost(0)));

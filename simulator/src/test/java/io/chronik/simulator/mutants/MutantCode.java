@@ -1,5 +1,6 @@
 package io.chronik.simulator.mutants;
 
+import io.chronik.simulator.BalancingSimulation;
 import io.chronik.simulator.LinkSimulation;
 import io.chronik.simulator.Simulation;
 import java.io.ByteArrayOutputStream;
@@ -44,6 +45,11 @@ final class MutantCode extends ClassLoader {
     /// The same in the simulation of a link.
     Optional<String> runLink(long seed) {
         return run(LinkSimulation.class.getName(), seed);
+    }
+
+    /// The same in the simulation of balancing.
+    Optional<String> runBalancing(long seed) {
+        return run(BalancingSimulation.class.getName(), seed);
     }
 
     /// The same in the crash simulation of `log`.

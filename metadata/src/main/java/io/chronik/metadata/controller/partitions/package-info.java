@@ -1,5 +1,6 @@
 /// Decisions about existing partitions: leader elections, ISR changes and reassignments, including those that drain
-/// a node or grow an internal topic.
+/// a node or grow an internal topic. [ReplicaTargets] and [TopicResizer] choose the nodes for those, and for the
+/// balancer.
 ///
 /// Start reading at [PartitionElections], whose rules the other classes share, then [AlterPartitions] and
 /// [Reassignments].

@@ -1,0 +1,34 @@
+package io.chronik.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Runs a fortieth as many seeds as [ClusterSimulationTest], or only the one in `-Dsim.seed`.
+class BalancingSimulationTest {
+    private static final int SEEDS = Integer.getInteger("sim.seeds", 1_000) / 40;
+
+    @Test
+    void aJoinEndsBalancedAndLosesNothingUnderEverySeed() {
+        // Given
+        long first = Long.getLong("sim.seed", Long.getLong("sim.first", 0));
+        long end = System.getProperty("sim.seed") == null ? first + SEEDS : first + 1;
+        List<String> failures = new ArrayList<>();
+        int movesUnderFaults = 0;
+
+        // When
+        for (long seed = first; seed < end; seed++) {
+            try {
+                movesUnderFaults += BalancingSimulation.run(seed);
+            } catch (AssertionError e) {
+                failures.add(e.getMessage());
+            }
+        }
+
+        // Then
+        assertThat(failures).isEmpty();
+        if (end - first >= 20) assertThat(movesUnderFaults).isGreaterThanOrEqualTo(SEEDS);
+    }
+}
