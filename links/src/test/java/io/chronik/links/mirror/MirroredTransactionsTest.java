@@ -162,6 +162,27 @@ class MirroredTransactionsTest {
     }
 
     @Test
+    void theMirrorStopsIfItCannotTellWhoseMarkerWasCompactedAway() throws IOException {
+        // Given
+        source.writeInTransaction(1, "a");
+        source.writeInTransaction(2, "b");
+        one.run();
+        source.abort(2);
+        source.writeInTransaction(1, "a");
+        source.writeInTransaction(2, "c");
+        source.commit(1);
+        source.commit(2);
+        source.remove(0, 3);
+
+        // When
+        MirrorFailure failure = one.runUntilStopped();
+
+        // Then
+        assertThat(failure.message()).contains("transaction marker");
+        assertThat(one.committed()).isEmpty();
+    }
+
+    @Test
     void anEmptiedMarkerEndsItsTransaction() throws IOException {
         // Given
         source.writeInTransaction(1, "a");

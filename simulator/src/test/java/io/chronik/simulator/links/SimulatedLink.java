@@ -33,7 +33,7 @@ import org.apache.kafka.common.Uuid;
 ///
 /// - L4: a promotion that is not forced loses nothing and aborts nothing.
 /// - L5: after recovery the mirror is promoted, every producer works, and no transaction is open.
-/// - L6: a mirror fails only if its source has truncated or expired data.
+/// - L6: a mirror fails only if its source has truncated its log, or expired records or markers.
 public final class SimulatedLink {
     public static final int PARTITION = 0;
     static final String NAME = "link";
@@ -125,7 +125,10 @@ public final class SimulatedLink {
     }
 
     private void onFailure(MirrorFailure failure) {
-        check(source.isHarmed(), "L6: the mirror of an intact source fails: %s", failure);
+        boolean lacksMarker = source.kind() == SimulatedSource.Kind.COMPACTED
+                && failure.cause() == MirrorFailure.Cause.EXPIRED
+                && failure.fromOffset() == failure.toOffset();
+        check(source.isHarmed() || lacksMarker, "L6: the mirror of an intact source fails: %s", failure);
         failed = true;
         operator.decide(image -> MirrorTransitions.fail(image, topicId, failure.message()));
     }
