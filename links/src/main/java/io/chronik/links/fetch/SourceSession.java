@@ -152,8 +152,9 @@ final class SourceSession implements SourceLeaders.Listener, AutoCloseable {
         }
         lookups.endOffset(task.name(), leader, end -> {
             if (!end.isFound()) leaders.refresh();
-            if (leader.equals(task.leader())) task.onProbed(end);
-            done.accept(end.problem());
+            boolean isCurrent = leader.equals(task.leader());
+            if (isCurrent) task.onProbed(end);
+            done.accept(isCurrent ? end.problem() : PartitionErrors.LEADER_CHANGING);
         });
     }
 

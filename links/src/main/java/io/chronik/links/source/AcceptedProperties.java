@@ -85,6 +85,8 @@ final class AcceptedProperties {
         if (!contains(name)) throw new InvalidSourceConfig(whyNot(name));
         if (name.endsWith("store.type") && !value.strip().equalsIgnoreCase("PEM"))
             throw new InvalidSourceConfig(name + " must be PEM, because a link stores its keys as text");
+        if (name.equals("client.dns.lookup") && !value.strip().equals("use_all_dns_ips"))
+            throw new InvalidSourceConfig(name + " must be use_all_dns_ips; the other mode exists for Kerberos");
         ConfigDef.ConfigKey key = KAFKA_KEYS.get(name);
         // Parsing a class name would load the class. SaslCredentials compares it as text.
         if (key == null || key.type == ConfigDef.Type.CLASS || key.type == ConfigDef.Type.PASSWORD) return;

@@ -132,6 +132,8 @@ final class LinkedNodes implements AutoCloseable {
                 "log.dirs=" + data,
                 "listeners=PLAINTEXT://127.0.0.1:0",
                 "chronik.http.listener=off",
+                "broker.session.timeout.ms=60000", // The tests rely on where the leaders are.
+                "controller.quorum.fetch.timeout.ms=60000",
                 "chronik.sentinel.enable=false"));
         List<Feature> all = new ArrayList<>(features);
         all.add(new SecurityFeature());

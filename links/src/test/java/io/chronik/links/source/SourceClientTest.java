@@ -5,6 +5,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.AppenderBase;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.security.SecurityFeature;
 import io.chronik.server.Node;
@@ -33,6 +39,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// The source is a real node, with one listener for SASL over TLS and one for mutual TLS.
 @Timeout(120)
@@ -119,6 +126,44 @@ class SourceClientTest {
                 .isInstanceOf(SourceFailure.class)
                 .hasMessageContaining("rejected the link's credentials (SASL_SSL, PLAIN as admin)")
                 .hasMessageNotContaining("wrong-secret");
+    }
+
+    @Test
+    void kafkasClientLogsNoPasswordAtAnyLevel() throws Exception {
+        // Given
+        Logger kafka = (Logger) LoggerFactory.getLogger("org.apache.kafka");
+        Queue<String> lines = new ConcurrentLinkedQueue<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                IThrowableProxy cause = event.getThrowableProxy();
+                lines.add(event.getFormattedMessage() + (cause == null ? "" : ThrowableProxyUtil.asString(cause)));
+            }
+        };
+        appender.start();
+        kafka.addAppender(appender);
+        kafka.setAdditive(false);
+        kafka.setLevel(Level.TRACE);
+
+        // When
+        try {
+            for (String mechanism : List.of("PLAIN", "SCRAM-SHA-256")) {
+                SourceConfig config = config("SASL_SSL", sasl(mechanism, "admin", "unlogged-secret"));
+                assertThatThrownBy(() -> brokers(config)).isInstanceOf(SourceFailure.class);
+                try (Admin admin = SourceAdmin.create(config, "test")) {
+                    assertThatThrownBy(() -> admin.listTopics().names().get()).hasMessageContaining("Authentication");
+                }
+            }
+        } finally {
+            kafka.setLevel(null);
+            kafka.setAdditive(true);
+            kafka.detachAppender(appender);
+        }
+
+        // Then
+        assertThat(lines)
+                .anyMatch(line -> line.contains("Authentication failed"))
+                .noneMatch(line -> line.contains("unlogged-secret"));
     }
 
     @Test
