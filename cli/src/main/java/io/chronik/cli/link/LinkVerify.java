@@ -14,12 +14,15 @@ import io.chronik.admin.link.verify.SourceRead;
 import io.chronik.admin.link.verify.Verification;
 import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.Table;
+import io.chronik.metadata.config.ConfigKey;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.link.MirrorRules;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.requests.FetchResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,9 +81,17 @@ final class LinkVerify extends LinkClientCommand {
                     new DirectReader(admin, (node, fetch) -> nodes.send(node, fetch, FetchResponse.class));
             ClusterReader source = new RelayedReader(name, read -> relay.send(SourceRead.extension(), read));
             long startNs = System.nanoTime();
-            return new LinkVerifier(source, mirror, MirrorRules::isFollowed, () -> awaitSync(startNs))
+            return new LinkVerifier(source, mirror, LinkVerify::isCopied, () -> awaitSync(startNs))
                     .verify(status, selected::selects);
         }
+    }
+
+    private static boolean isCopied(String setting) {
+        return MirrorRules.isFollowed(setting)
+                && new KafkaConfigCatalog()
+                        .find(ConfigResource.Type.TOPIC, setting)
+                        .filter(ConfigKey::honoured)
+                        .isPresent();
     }
 
     private boolean awaitSync(long startNs) {

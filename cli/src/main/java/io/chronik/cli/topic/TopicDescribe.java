@@ -63,7 +63,7 @@ final class TopicDescribe extends ClientCommand {
         List<String> topics = TopicSelection.names(admin, names, regex, false);
         var responses = admin.describeTopics(topics).topicNameValues();
         List<TopicDetails> found = new ArrayList<>();
-        Map<String, MirrorOf> mirrors = TopicSelection.mirrors(connection);
+        Map<String, MirrorOf> mirrors = MirrorLookup.mirrors(connection, output);
         boolean failed = false;
         for (String topic : topics) {
             try {

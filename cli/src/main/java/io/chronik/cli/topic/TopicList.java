@@ -63,7 +63,7 @@ final class TopicList extends ClientCommand {
                 .map(TopicListing::name)
                 .filter(name -> TopicSelection.matches(patterns, name))
                 .toList();
-        Map<String, MirrorOf> mirrors = TopicSelection.mirrors(connection);
+        Map<String, MirrorOf> mirrors = MirrorLookup.mirrors(connection, output);
         List<Row> rows = AdminResults.await(admin.describeTopics(names).allTopicNames()).values().stream()
                 .map(topic -> Row.of(topic, mirrors))
                 .sorted(Comparator.comparing(Row::name))

@@ -2,13 +2,9 @@ package io.chronik.cli.topic;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
-import io.chronik.admin.link.LinkClient;
-import io.chronik.admin.link.MirrorOf;
-import io.chronik.cli.client.ConnectionOptions;
 import io.chronik.cli.client.NamePattern;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -48,12 +44,5 @@ final class TopicSelection {
     static boolean matches(List<Pattern> patterns, String name) {
         return patterns.isEmpty()
                 || patterns.stream().anyMatch(p -> p.matcher(name).matches());
-    }
-
-    /// The topics that are read-only mirrors of a cluster link.
-    static Map<String, MirrorOf> mirrors(ConnectionOptions connection) {
-        try (LinkClient links = new LinkClient(connection.clientProperties())) {
-            return MirrorOf.topics(links::list);
-        }
     }
 }

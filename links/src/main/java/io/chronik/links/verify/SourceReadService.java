@@ -37,7 +37,7 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
 
     private final Extension<SourceRead, SourceRead.Result> extension = SourceRead.extension();
     private final Supplier<LinksImage> links;
-    private @Nullable SourceConnection connection;
+    private @Nullable SourceSession connection;
     private long usedNs;
     private boolean isSweepScheduled;
 
@@ -81,15 +81,15 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
 
     private static SourceConfig configOf(Link link) {
         Map<String, String> properties = new HashMap<>(link.source().revealProperties());
-        properties.put("default.api.timeout.ms", Integer.toString(SourceConnection.TIMEOUT_MS));
-        properties.put("request.timeout.ms", Integer.toString(SourceConnection.TIMEOUT_MS));
+        properties.put("default.api.timeout.ms", Integer.toString(SourceSession.TIMEOUT_MS));
+        properties.put("request.timeout.ms", Integer.toString(SourceSession.TIMEOUT_MS));
         return SourceConfig.of(link.source().bootstrapServers(), properties);
     }
 
-    private SourceConnection connectionTo(SourceConfig config) {
+    private SourceSession connectionTo(SourceConfig config) {
         if (connection != null && connection.config().equals(config)) return connection;
         disconnect();
-        connection = new SourceConnection(config);
+        connection = new SourceSession(config);
         if (!isSweepScheduled) scheduleSweep();
         return connection;
     }

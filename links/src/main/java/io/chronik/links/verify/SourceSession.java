@@ -16,7 +16,7 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /// The clients with which a node reads one source. Not thread-safe.
-final class SourceConnection implements AutoCloseable {
+final class SourceSession implements AutoCloseable {
     /// Leaves time for a retry before the command's own timeout.
     static final int TIMEOUT_MS = 12_000;
 
@@ -28,7 +28,7 @@ final class SourceConnection implements AutoCloseable {
     private final ClusterReader reader;
 
     /// @throws SourceFailure with the exact cause if the source cannot be reached
-    SourceConnection(SourceConfig config) {
+    SourceSession(SourceConfig config) {
         this.config = config;
         client = new SourceClient(config, CLIENT_ID);
         try {
