@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
+import { testLinkPages } from "./link-pages.js";
 import { testSchemaPages } from "./schema-pages.js";
 import { background, chronik, openPage, startCluster, startProxy } from "./stage.js";
 
@@ -259,6 +260,7 @@ test("JSON folds by keyboard, and deep JSON is shown too", async () => {
 });
 
 testSchemaPages({ page, dialog, open, see, button, fill, cells, confirm, ask, look, MARKUP });
+testLinkPages({ page, dialog, open, see, button, fill, cells, confirm, look });
 
 test("groups of any name open, and their commands keep them one word", async () => {
   for (const group of ["..", "-", `${MARKUP} a/b?c#d%2F+'$(echo)"\n東京`]) {

@@ -29,6 +29,17 @@ export function startCluster(count, ...settings) {
   return nodes;
 }
 
+/** A cluster of one node beside the main one. It runs until `stop`, or until this process ends. */
+export function startOtherCluster() {
+  const [node] = JSON.parse(chronik("dev cluster 1 --dir other --any-port -o json"));
+  const stop = () => {
+    process.off("exit", stop);
+    chronik("dev stop --kill --dir other");
+  };
+  process.prependListener("exit", stop);
+  return { address: node.kafka, stop };
+}
+
 /** A reverse proxy that asks for `login`, passes it on, removes `/kafka` and rewrites Host. Resolves to its port. */
 export function startProxy(upstream, login) {
   const proxy = createServer((from, to) => {
