@@ -28,14 +28,20 @@ final class LinkCommands {
     }
 
     Command.Result run(String line) {
-        String[] arguments = (line + " " + connection).split(" ");
+        Command.Result result = execute(line + " " + connection);
+        transcript.append(result.out()).append(result.err());
+        return result;
+    }
+
+    /// Runs a command that takes no connection options.
+    static Command.Result execute(String line) {
+        String[] arguments = line.split(" ");
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = Chronik.commandLine(arguments)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(arguments);
-        transcript.append(out).append(err);
         return new Command.Result(exitCode, out.toString(), err.toString());
     }
 
