@@ -288,6 +288,7 @@ class ConsoleRoutesTest {
                 "PATCH topics/metrics {'configs':{'retention.ms':'x'}} | 400 | retention.ms",
                 "PUT topics | 405 | GET, HEAD, POST, OPTIONS",
                 "GET groups/none | 404 | group none does not exist",
+                "PUT balancing/replication | 400 | only 1 node(s) are active",
                 "PUT nodes/9/drain | 400 | node 9 does not exist"
             })
     void whatIsWrongIsNamed(String request, int status, String reason) {

@@ -4,11 +4,18 @@ import io.chronik.admin.balancing.BalancingRequest;
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
 import io.chronik.log.LogStore;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
+import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.server.controller.ControllerService;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.membership.ControllerSession;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 
 /// Connects the balancer to a node. Nothing else of this package is loaded while the node is alone and nobody asks.
@@ -29,10 +36,25 @@ public final class Balancing {
 
     public static void install(
             ClusterContext cluster, ControllerService controller, ControllerSession session, LogStore store) {
-        Extensions.serve(cluster, BalancingRequest.TAG, () -> new BalancingService(cluster));
+        Extensions.serve(
+                cluster,
+                BalancingRequest.TAG,
+                () -> new BalancingService(cluster.metadata(), image -> settings(cluster, image)));
         Extensions.decide(cluster, BalancingRequest.TAG, () -> BalancingService.DECISION);
-        cluster.node().health().add(() -> BalancingFindings.of(cluster, controller.diskReports()));
+        cluster.node().health().add(() -> findings(cluster, controller.diskReports()));
         cluster.metadata().addListener(new Balancing(cluster, session, store)::onImage);
+    }
+
+    /// Only the controller has disk reports, so only it has findings.
+    private static List<String> findings(ClusterContext cluster, Map<Integer, DiskReport> reports) {
+        if (reports.isEmpty()) return List.of();
+        ClusterImage image = cluster.metadata().image();
+        return BalancingFindings.of(image, settings(cluster, image), reports);
+    }
+
+    private static BalancerSettings settings(ClusterContext cluster, ClusterImage image) {
+        Map<String, String> own = cluster.node().config().settings().set();
+        return BalancerSettings.of(image, new EffectiveConfig(new KafkaConfigCatalog(), image, cluster.nodeId(), own));
     }
 
     private void onImage(ImageDelta delta) {

@@ -4,18 +4,14 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.balancing.DiskUsage;
-import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import java.util.Map;
 
-/// The balancer's health findings. Only the controller has disk reports, so only it has findings.
+/// The balancer's health findings.
 final class BalancingFindings {
     private BalancingFindings() {}
 
-    static List<String> of(ClusterContext cluster, Map<Integer, DiskReport> reports) {
-        if (reports.isEmpty()) return List.of();
-        ClusterImage image = cluster.metadata().image();
-        BalancerSettings settings = BalancingService.settings(cluster, image);
+    static List<String> of(ClusterImage image, BalancerSettings settings, Map<Integer, DiskReport> reports) {
         DiskUsage disks = new DiskUsage(image, reports, settings);
         String remedy = settings.automatic()
                 ? "the balancer moves the replicas that fit elsewhere. If this persists, add disk space or a node"

@@ -6,8 +6,6 @@ import io.chronik.admin.balancing.MovesPlan;
 import io.chronik.admin.extension.Extension;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Rebalance;
-import io.chronik.metadata.config.EffectiveConfig;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.BalancingDecisions;
@@ -16,21 +14,21 @@ import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ClientPermissions;
 import io.chronik.server.authorization.Permission;
 import io.chronik.server.controller.ControllerRequest.Context;
+import io.chronik.server.controller.MetadataService;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.extension.ExtensionService;
-import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
 /// Serves the operator's requests. The status comes from this node's image; plans and changes need the controller.
 /// Reading requires Describe on the cluster, and changes require Alter, as reassignments do.
-record BalancingService(ClusterContext cluster) implements ExtensionService<BalancingRequest, BalancingResponse> {
+record BalancingService(MetadataService metadata, Function<ClusterImage, BalancerSettings> settings)
+        implements ExtensionService<BalancingRequest, BalancingResponse> {
     static final ControllerDecision<BalancingRequest, BalancingResponse> DECISION =
             new ControllerDecision<>(BalancingRequest.EXTENSION, BalancingService::decide);
-
-    private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
 
     @Override
     public Extension<BalancingRequest, BalancingResponse> extension() {
@@ -47,9 +45,9 @@ record BalancingService(ClusterContext cluster) implements ExtensionService<Bala
     public BalancingResponse handle(BalancingRequest request, ClientPermissions permissions) {
         Optional<MovesPlan> plan = request instanceof BalancingRequest.Describe
                 ? Optional.empty()
-                : DECISION.await(cluster.metadata(), request).plan();
-        ClusterImage image = cluster.metadata().image();
-        return new BalancingResponse(BalancingViews.status(image, settings(cluster, image)), plan);
+                : DECISION.await(metadata, request).plan();
+        ClusterImage image = metadata.image();
+        return new BalancingResponse(BalancingViews.status(image, settings.apply(image)), plan);
     }
 
     @Override
@@ -68,16 +66,6 @@ record BalancingService(ClusterContext cluster) implements ExtensionService<Bala
                                 .with("replicationFactor", resize.replicationFactor()))
                         .toList();
         };
-    }
-
-    static BalancerSettings settings(ClusterContext cluster, ClusterImage image) {
-        return BalancerSettings.of(
-                image,
-                new EffectiveConfig(
-                        CATALOG,
-                        image,
-                        cluster.nodeId(),
-                        cluster.node().config().settings().set()));
     }
 
     private static Decision<BalancingResponse> decide(BalancingRequest request, Context context) {

@@ -11,6 +11,7 @@ import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.Rebalance.Move;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.Rebalance.Trigger;
+import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
@@ -94,6 +95,10 @@ public final class BalancingDecisions {
             checkFactor(topic, factor);
             moves.addAll(resizeMoves(topic, factor, targets));
             commands.add(new BalancingCommand.BeginResize(topic.id(), factor));
+            // A recovery would otherwise keep restoring the former replication factor.
+            if (image.recovery().replicationFactors().containsKey(topic.id())) {
+                commands.add(new RecoveryCommand.EndRegrowth(topic.id()));
+            }
         }
         checkRoom(moves);
         return new Decision<>(topics.isEmpty() ? List.of() : commands, new RebalancePlan(moves));

@@ -5,16 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.BalancingImage;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.Rebalance.PartitionKey;
+import io.chronik.metadata.RecoveryCommand;
+import io.chronik.metadata.controller.Images;
+import io.chronik.metadata.controller.configs.AlterConfigs;
 import io.chronik.metadata.controller.partitions.DrainPlan;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -220,6 +228,26 @@ class BalancerTest {
     }
 
     @Test
+    void theSettingsAreRejectedUntilTheUpgradeIsFinalized() {
+        // Given
+        ClusterImage old = new TestCluster(3, MetadataVersions.SCHEMA_REGISTRY).image;
+        var resource = new AlterConfigsResource()
+                .setResourceType(ConfigResource.Type.BROKER.id())
+                .setResourceName("");
+        resource.configs()
+                .add(new AlterableConfig().setName(BalancerSettings.ENABLE).setValue("true"));
+        var request = new IncrementalAlterConfigsRequestData();
+        request.resources().add(resource);
+
+        // When
+        var decision = AlterConfigs.decide(AlterConfigs.INCREMENTAL, request, old, Images.SETTINGS, Images.CATALOG);
+
+        // Then
+        assertThat(decision.commands()).isEmpty();
+        assertThat(decision.reply().responses().getFirst().errorMessage()).contains("chronik cluster upgrade finalize");
+    }
+
+    @Test
     void aFillingDiskIsRelievedToTheLowerMarkAndThenLeftAlone() {
         // Given a node at 84 %, and one that has room for 3 GiB
         TestCluster disks = new TestCluster(3);
@@ -317,6 +345,16 @@ class BalancerTest {
         assertThatThrownBy(() -> resize("orders", 4)).hasMessageContaining("only 3 node(s)");
         assertThatThrownBy(() -> resize("orders", 1)).hasMessageContaining("-c min.insync.replicas=1");
         assertThatThrownBy(() -> resize("absent", 2)).hasMessageContaining("does not exist");
+    }
+
+    @Test
+    void aChangeReplacesTheRegrowthAfterARecovery() {
+        cluster.apply(
+                new RecoveryCommand.BeginRegrowth(cluster.keys().getFirst().topicId(), 3));
+
+        cluster.apply(resize("orders", 2));
+
+        assertThat(cluster.image.recovery().replicationFactors()).isEmpty();
     }
 
     @Test

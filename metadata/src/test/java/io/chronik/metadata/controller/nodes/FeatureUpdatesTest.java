@@ -51,6 +51,16 @@ class FeatureUpdatesTest {
     }
 
     @Test
+    void finalizingAnUpgradeSwitchesAutomaticMovesOff() {
+        var request = request(MetadataVersions.FEATURE, MetadataVersions.OPERATIONS, UpgradeType.UPGRADE);
+
+        var decision = FeatureUpdates.decide(request, ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
+
+        assertThat(Images.applied(ClusterImage.EMPTY, decision).configOf(ClusterImage.ALL_NODES))
+                .containsEntry("chronik.balancer.enable", "false");
+    }
+
+    @Test
     void oneThatIsRefusedStopsAll() {
         // Given
         UpdateFeaturesRequestData request = request("group.version", (short) 0, UpgradeType.SAFE_DOWNGRADE);

@@ -1,0 +1,100 @@
+package io.chronik.server.balancing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.admin.balancing.BalancingRequest;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
+import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.ResourcePermission;
+import io.chronik.server.controller.InMemoryMetadata;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.junit.jupiter.api.Test;
+
+class BalancingServiceTest {
+    private static final BalancerSettings SETTINGS = new BalancerSettings(false, 1 << 20, 20, 80, 0);
+    private static final List<BalancingRequest> READS = List.of(
+            new BalancingRequest.Describe(),
+            new BalancingRequest.Start(Optional.empty(), true),
+            new BalancingRequest.Resize(List.of("orders"), 3, Optional.empty(), true));
+    private static final List<BalancingRequest> CHANGES = List.of(
+            new BalancingRequest.Start(Optional.empty(), false),
+            new BalancingRequest.Cancel(),
+            new BalancingRequest.Resize(List.of("orders"), 3, Optional.empty(), false));
+
+    private final BalancingService service = new BalancingService(new InMemoryMetadata(), _ -> SETTINGS);
+
+    private record OnCluster(Set<AclOperation> allowed) implements ClientPermissions {
+        @Override
+        public KafkaPrincipal principal() {
+            return KafkaPrincipal.ANONYMOUS;
+        }
+
+        @Override
+        public boolean authorize(ResourcePermission requested) {
+            return isAllowed(requested);
+        }
+
+        @Override
+        public boolean isAllowed(ResourcePermission requested) {
+            return isAllowedOnAny(
+                    requested.permission().type(), requested.permission().operation());
+        }
+
+        @Override
+        public boolean isAllowedOnAny(ResourceType type, AclOperation operation) {
+            return type == ResourceType.CLUSTER && allowed.contains(operation);
+        }
+    }
+
+    @Test
+    void readingNeedsDescribeAndIsNotAudited() {
+        for (BalancingRequest request : READS) {
+            service.authorize(request, new OnCluster(Set.of(AclOperation.DESCRIBE)));
+
+            assertThatThrownBy(() -> service.authorize(request, new OnCluster(Set.of())))
+                    .isInstanceOf(ClusterAuthorizationException.class);
+            assertThat(service.changes(request, (short) 0)).isEmpty();
+        }
+    }
+
+    @Test
+    void aChangeNeedsAlterAndIsAudited() {
+        for (BalancingRequest request : CHANGES) {
+            service.authorize(request, new OnCluster(Set.of(AclOperation.ALTER)));
+
+            assertThatThrownBy(() -> service.authorize(request, new OnCluster(Set.of(AclOperation.DESCRIBE))))
+                    .isInstanceOf(ClusterAuthorizationException.class);
+            assertThat(service.changes(request, (short) 0)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aFullDiskIsAFindingOnlyIfAnotherHasRoom() {
+        ClusterImage image = ClusterImage.EMPTY.apply(node(1)).apply(node(2));
+        DiskReport full = new DiskReport("a", 100, 15, Map.of(), 0);
+
+        assertThat(BalancingFindings.of(image, SETTINGS, Map.of(1, full, 2, new DiskReport("b", 100, 90, Map.of(), 0))))
+                .singleElement()
+                .asString()
+                .contains("node 1 is 85 % full", "chronik cluster rebalance");
+        assertThat(BalancingFindings.of(image, SETTINGS, Map.of(1, full, 2, full)))
+                .isEmpty();
+    }
+
+    private static Command node(int id) {
+        return new Command.AddNode(new NodeImage(id, id, new Uuid(1, id), List.of(), null, false));
+    }
+}
