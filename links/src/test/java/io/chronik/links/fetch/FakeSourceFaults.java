@@ -6,11 +6,13 @@ import io.chronik.server.net.RequestHandler;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.MetadataResponse;
 
 /// Makes a real node respond like an old or a broken source, to the clients of certain links.
@@ -19,10 +21,17 @@ final class FakeSourceFaults {
     private static final Map<Short, Short> OLD_VERSIONS =
             Map.of(ApiKeys.FETCH.id, (short) 8, ApiKeys.METADATA.id, (short) 6, ApiKeys.LIST_OFFSETS.id, (short) 3);
 
+    private static final int THROTTLE_MS = 30;
+
     /// The link with this name sees an old broker.
     static final String OLD_LINK = "old";
 
     final Set<String> deniedTopics = ConcurrentHashMap.newKeySet();
+    /// Topics that can be described, but not read.
+    final Set<Uuid> unreadableTopics = ConcurrentHashMap.newKeySet();
+    /// A response with one of these topics tells the client to wait, as a quota does.
+    final Set<Uuid> throttledTopics = ConcurrentHashMap.newKeySet();
+
     final Set<Short> oldFetchVersions = ConcurrentHashMap.newKeySet();
 
     RequestHandler around(RequestHandler node) {
@@ -57,6 +66,13 @@ final class FakeSourceFaults {
         if (response instanceof MetadataResponse metadata) {
             for (var topic : metadata.data().topics()) {
                 if (deniedTopics.contains(topic.name())) topic.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code());
+            }
+        }
+        if (response instanceof FetchResponse fetch) {
+            for (var topic : fetch.data().responses()) {
+                if (throttledTopics.contains(topic.topicId())) fetch.maybeSetThrottleTimeMs(THROTTLE_MS);
+                if (unreadableTopics.contains(topic.topicId()))
+                    topic.partitions().forEach(each -> each.setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code()));
             }
         }
         return response;

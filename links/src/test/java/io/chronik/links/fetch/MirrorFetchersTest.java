@@ -132,6 +132,31 @@ class MirrorFetchersTest {
     }
 
     @Test
+    void aPartitionThatCannotBeReadDoesNotStallAThrottledOneOfTheSameBroker() throws Exception {
+        // Given
+        createAtSource("unreadable", "slow");
+        produce("unreadable", 4, 10);
+        produce("slow", 4, 10);
+        nodes.faults.unreadableTopics.add(
+                nodes.sourceImage().topic("unreadable").orElseThrow().id());
+        nodes.faults.throttledTopics.add(
+                nodes.sourceImage().topic("slow").orElseThrow().id());
+        String link = link("quota", nodes.sourceAddress(), 0);
+
+        // When
+        Uuid unreadable = mirror(link, "unreadable");
+        Uuid slow = mirror(link, "slow");
+
+        // Then
+        awaitAll(unreadable, row -> assertThat(row.error()).contains("denies access to topic unreadable"));
+        produce("slow", 4, 10);
+        awaitCaughtUp(slow, 4);
+        assertThat(progress(unreadable, true)).allMatch(row -> row.logEndOffset() == 0 && row.lagRecords() == 2);
+        nodes.faults.unreadableTopics.clear();
+        awaitCaughtUp(unreadable, 2);
+    }
+
+    @Test
     void anUnreachableSourceIsReportedUntilTheAddressIsCorrected() throws Exception {
         // Given
         createAtSource("moved");
