@@ -21,7 +21,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// Link commands of every kind, which make sense one after the other.
-final class SampleLinks {
+public final class SampleLinks {
     static final String PASSWORD = "source-password";
     static final LinkSource SOURCE = LinkSource.of(
             "kafka-1:9092,kafka-2:9092",
@@ -30,7 +30,7 @@ final class SampleLinks {
 
     private SampleLinks() {}
 
-    static List<Command> all() {
+    public static List<Command> all() {
         Link link = new Link(
                 "old",
                 new Uuid(7, 7),

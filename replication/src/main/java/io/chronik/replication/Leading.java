@@ -34,6 +34,8 @@ import org.slf4j.LoggerFactory;
 /// None of this state is stored. After a crash the replica gets a new leader epoch, and the high watermark is
 /// rebuilt from its checkpoint and the followers' fetches.
 final class Leading implements ReplicaRole {
+    private static final int MISSED_MARKER_TIMEOUT_MS = 15_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
     private static final int EXPIRY_CHECK_MS = 500;
 
@@ -122,6 +124,10 @@ final class Leading implements ReplicaRole {
         if (replica.assignment().isMirror()) onMarkerForMirror(marker, reply);
         else if (lacksReplicas(Acks.ALL)) rejectForTooFewReplicas(reply);
         else append(() -> appendToLog(marker, transactionVersion), Acks.ALL, timeoutMs, reply);
+    }
+
+    void appendMissedMarker(EndMarker marker, int transactionVersion, AppendReply reply) {
+        append(() -> appendToLog(marker, transactionVersion), Acks.LEADER, MISSED_MARKER_TIMEOUT_MS, reply);
     }
 
     /// A local transaction can include a mirror, but has written nothing to it. Its marker is acknowledged without a

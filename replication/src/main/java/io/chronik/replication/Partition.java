@@ -197,6 +197,13 @@ public final class Partition {
         } else reply.on(new AppendOutcome.NotLeader());
     }
 
+    /// Appends the marker of a transaction that ended while the topic was deleted. It does not wait for
+    /// `min.insync.replicas`, or the producer's next transaction could get in first and merge with the open one.
+    public void appendMissedMarker(EndMarker marker, int transactionVersion, AppendReply reply) {
+        if (replica.role() instanceof Leading leading) leading.appendMissedMarker(marker, transactionVersion, reply);
+        else reply.on(new AppendOutcome.NotLeader());
+    }
+
     /// Records that the coordinator has verified this partition for the producer's transaction. `asked` is the view
     /// from when the verification was requested. Returns false if the verification is out of date. See
     /// [PartitionLog#admitTransaction].

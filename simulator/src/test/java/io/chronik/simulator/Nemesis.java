@@ -74,7 +74,7 @@ final class Nemesis {
 
     /// A node that is in no in-sync set comes back with an empty disk. (While it is in one, nobody could tell its loss
     /// from a second fault that leaves it as the last member.)
-    private void loseDisk() {
+    void loseDisk() {
         SimulatedNode node = chance.pick(cluster.nodes());
         if (!node.isUp()) return;
         node.powerCut();
@@ -114,9 +114,20 @@ final class Nemesis {
         boolean mayJoin = image.node(node).filter(known -> !known.fenced()).isPresent();
         if (mayJoin || !cluster.quorum().isIdle()) return false;
         for (int index = 0; index < cluster.topics().count(); index++) {
-            if (cluster.topics().partition(image, index).isr().contains(node)) return false;
+            List<Integer> isr = cluster.topics().partition(image, index).isr();
+            if (isr.contains(node) && !isSafeInTrash(index, isr, node)) return false;
         }
         return true;
+    }
+
+    /// No process writes the partition any more, and another node has all of it.
+    private boolean isSafeInTrash(int index, List<Integer> isr, int node) {
+        return !cluster.topics().exists(cluster.image(), index)
+                && isr.stream().anyMatch(other -> other != node && !cluster.node(other).hasLostDisk())
+                && cluster.nodes().stream()
+                        .flatMap(other -> other.running().stream())
+                        .allMatch(running -> running.known().appliedIndex() == cluster.image().appliedIndex()
+                                && running.partition(index).isEmpty());
     }
 
     private void stopCleanly() {

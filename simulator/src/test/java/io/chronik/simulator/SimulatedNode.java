@@ -27,6 +27,8 @@ import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicationMeter;
+import io.chronik.server.trash.RestoredTransactions;
+import io.chronik.server.trash.TrashChange;
 import io.chronik.server.wiring.ClusterMember;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
@@ -99,7 +101,13 @@ public final class SimulatedNode {
     }
 
     public Path directory(int partition) {
-        return SimulatedLogs.directory(DATA, cluster.topics().id(partition));
+        TopicIdPartition id = cluster.topics().id(cluster.image(), partition);
+        // After a restore under another name, the directory has a former id until the node opens it.
+        return cluster.image().trash().formerIds(id.topicId()).stream()
+                .map(former -> SimulatedLogs.directory(DATA, new TopicIdPartition(former, id.topicPartition())))
+                .filter(disk::exists)
+                .findFirst()
+                .orElse(SimulatedLogs.directory(DATA, id));
     }
 
     Uuid directoryId() {
@@ -241,6 +249,8 @@ public final class SimulatedNode {
                     ? ClientApis.of(id, process, member.metadata(registry), registry, cluster.topics(), peers)
                     : ClientApis.none();
             handlers.putAll(clientApis.ofNodes());
+            handlers.putIfAbsent(ApiKeys.DESCRIBE_CLUSTER, request -> TrashChange.DECISION.onForwarded(controller, request));
+            registry.addLeadershipListener(new RestoredTransactions(image::current, () -> cluster.time().nowMs(), Long.MAX_VALUE));
         }
 
         private ClusterMember member(long recoveredIndex) {
@@ -325,7 +335,7 @@ public final class SimulatedNode {
         }
 
         public Optional<Partition> partition(int index) {
-            return registry.find(cluster.topics().id(index));
+            return registry.find(cluster.topics().id(known(), index));
         }
 
         /// Those that say something else than when this was called last.

@@ -7,6 +7,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.nodes.FeatureUpdates;
@@ -31,6 +32,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
     public static final String SEGMENT_BYTES = "segment.bytes";
     static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
+    private static final PartitionImage PURGED = new PartitionImage(List.of(), List.of(), PartitionImage.NO_LEADER, 0, 0);
     private static final int SCALE = 1_024;
     private static final int NO_NODE = -1;
     private static final int COORDINATORS_REPLICAS = 3;
@@ -211,12 +213,31 @@ public final class SimulatedTopics implements TopicSettingsSource {
     }
 
     public PartitionImage partition(ClusterImage image, int index) {
-        TopicImage topic = image.topic(name(index)).orElseThrow();
-        return topic.partitions().get(number(index));
+        Uuid id = image.trash().currentId(ids[index].topicId());
+        return image.topic(id)
+                .map(TopicImage::partitions)
+                .or(() -> image.trash().topic(id).map(TrashedTopic::partitions))
+                .map(partitions -> partitions.get(number(index)))
+                .orElse(PURGED);
+    }
+
+    /// The partition's id and name in `image`, which differ from the first after a restore under another name.
+    public TopicIdPartition id(ClusterImage image, int index) {
+        Uuid id = image.trash().currentId(ids[index].topicId());
+        if (id.equals(ids[index].topicId())) return ids[index];
+        String name = image.topic(id)
+                .map(TopicImage::name)
+                .orElseGet(() -> image.trash().topic(id).orElseThrow().name());
+        return new TopicIdPartition(id, number(index), name);
+    }
+
+    /// False while its topic is in the trash, and once it is purged.
+    public boolean exists(ClusterImage image, int index) {
+        return image.topic(id(image, index).topicId()).isPresent();
     }
 
     public int minInSync(ClusterImage image, int index) {
-        return minInSyncReplicas(image, name(index));
+        return minInSyncReplicas(image, id(image, index).topic());
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /// Runs a cluster for a few virtual seconds under one seed: first with faults, then without, so that it can
 /// recover.
 public final class Simulation {
-    private static final int FAULTS_MS = 3_000;
+    static final int FAULTS_MS = 3_000;
     private static final int QUIET_MS = 2_000;
     private static final int REST_MS = 1_200;
 
@@ -39,7 +39,7 @@ public final class Simulation {
         }
     }
 
-    private static Result run(Cluster cluster, long seed) {
+    static Result run(Cluster cluster, long seed) {
         Nemesis nemesis = new Nemesis(cluster, new SeededRandom(seed, "nemesis"));
         cluster.trace("%s", cluster.faults());
         cluster.nodes().forEach(SimulatedNode::start);

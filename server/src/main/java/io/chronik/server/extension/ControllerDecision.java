@@ -59,7 +59,7 @@ public record ControllerDecision<Q, A>(Extension<Q, A> extension, ControllerRequ
     }
 
     /// Handles a request that another node has forwarded.
-    void onForwarded(MetadataService metadata, ClientRequest request) {
+    public void onForwarded(MetadataService metadata, ClientRequest request) {
         var _ = metadata.local()
                 .submit(spec(), (DescribeClusterRequestData) request.body().data())
                 .exceptionally(ExtensionErrors::responseOf)

@@ -4,14 +4,11 @@ import io.chronik.admin.trash.TrashRequest;
 import io.chronik.base.Lazy;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ImageDelta;
-import io.chronik.metadata.TrashImage;
 import io.chronik.metadata.TrashedTopic;
-import io.chronik.replication.Partition;
 import io.chronik.replication.WallClock;
 import io.chronik.server.extension.Extensions;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.metrics.MetricFamilies;
-import io.chronik.server.partitions.LeadershipListener;
 import java.util.Collection;
 import java.util.List;
 
@@ -20,14 +17,11 @@ public final class NodeTrash {
     private final ClusterContext cluster;
     private final Lazy<TrashFiles> files;
     private final Lazy<TrashSweeper> sweeper;
-    private final Lazy<RestoredTransactions> transactions;
 
     private NodeTrash(ClusterContext cluster, LogStore store, WallClock clock) {
         this.cluster = cluster;
         this.files = new Lazy<>(() -> new TrashFiles(store.closed(), cluster.metadata()));
         this.sweeper = new Lazy<>(() -> new TrashSweeper(cluster, store, files.get(), clock));
-        this.transactions = new Lazy<>(() -> RestoredTransactions.of(
-                cluster.metadata()::image, clock, cluster.node().config().settings()));
     }
 
     /// Call in the install phase.
@@ -41,7 +35,7 @@ public final class NodeTrash {
                         request -> request.offLoop(
                                 request.guarded(() -> TrashCopies.respond(request, trash.files.get()))));
         cluster.metadata().addListener(trash::onImage);
-        cluster.replicas().addLeadershipListener(trash.new Elections());
+        cluster.replicas().addLeadershipListener(RestoredTransactions.of(cluster.metadata()::image, clock, cluster.node().config().settings()));
         cluster.node().metrics().register(trash::collect);
         cluster.node()
                 .health()
@@ -52,18 +46,6 @@ public final class NodeTrash {
         boolean isUsed = !delta.after().trash().topics().isEmpty()
                 || !delta.before().trash().topics().isEmpty();
         if (isUsed) sweeper.get().onImage(delta);
-    }
-
-    private final class Elections implements LeadershipListener {
-        @Override
-        public void onLeading(Partition partition, int leaderEpoch) {
-            TrashImage trash = cluster.metadata().image().trash();
-            if (trash.deletionsOf(partition.id().topicId()).isEmpty()) return;
-            transactions.get().end(partition, leaderEpoch);
-        }
-
-        @Override
-        public void onNotLeading(Partition partition, int leaderEpoch) {}
     }
 
     private void collect(MetricFamilies families) {

@@ -1,6 +1,7 @@
 package io.chronik.server.trash;
 
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
@@ -12,6 +13,7 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.WallClock;
 import io.chronik.server.config.NodeSettings;
+import io.chronik.server.partitions.LeadershipListener;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,14 +26,13 @@ import org.slf4j.LoggerFactory;
 /// still open at its coordinator. If it has none when it must have timed out, it is aborted.
 ///
 /// @param abortAfterMs how long after the deletion an unknown outcome is awaited
-public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock, long abortAfterMs) {
+public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock, long abortAfterMs) implements LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(RestoredTransactions.class);
 
     /// Time for a coordinator to notice a timeout and record the outcome, even if it fails over meanwhile.
     private static final long GRACE_MS = 60_000;
 
     private static final long RECHECK_MS = 200;
-    private static final int APPEND_TIMEOUT_MS = 15_000;
     private static final short RAISING_EPOCHS = 2;
 
     /// With two-phase commit a transaction has no timeout, so only an operator may abort it.
@@ -41,9 +42,17 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
                 image, clock, twoPhase ? Long.MAX_VALUE : settings.number("transaction.max.timeout.ms") + GRACE_MS);
     }
 
-    /// Call on the partition's lane in the event that makes it the leader, so that the markers precede the producers'
-    /// next transactions. It continues by itself while an interrupted transaction is open.
-    public void end(Partition partition, int leaderEpoch) {
+    /// Runs in the event that makes the partition the leader, so the markers precede the producers' next transactions.
+    @Override
+    public void onLeading(Partition partition, int leaderEpoch) {
+        if (!image.get().trash().deletionsOf(partition.id().topicId()).isEmpty()) end(partition, leaderEpoch);
+    }
+
+    @Override
+    public void onNotLeading(Partition partition, int leaderEpoch) {}
+
+    /// Continues by itself while an interrupted transaction is open.
+    private void end(Partition partition, int leaderEpoch) {
         PartitionView view = partition.view();
         if (!view.leading() || view.leaderEpoch() != leaderEpoch) return;
         ClusterImage now = image.get();
@@ -67,11 +76,11 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
             int coordinatorEpoch = Math.max(outcome.coordinatorEpoch(), producer.coordinatorEpoch());
             EndMarker marker =
                     new EndMarker(outcome.producerId(), outcome.producerEpoch(), coordinatorEpoch, !outcome.commits());
-            partition.appendMarker(marker, outcome.version(), APPEND_TIMEOUT_MS, _ -> {});
-        } else if (clock.retentionNowMs() - deletion.deletedMs() > abortAfterMs && allCoordinatorsLead(now)) {
+            partition.appendMissedMarker(marker, outcome.version(), _ -> {});
+        } else if (isAbandoned(producer, deletion, now)) {
             EndMarker abort = new EndMarker(
                     producer.producerId(), producer.producerEpoch(), Math.max(0, producer.coordinatorEpoch()), true);
-            partition.appendMarker(abort, 0, APPEND_TIMEOUT_MS, result -> {
+            partition.appendMissedMarker(abort, 0, result -> {
                 if (!(result instanceof AppendOutcome.Committed)) return;
                 LOG.atWarn()
                         .addKeyValue("partition", partition.id())
@@ -80,6 +89,12 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
                         .log("aborted a transaction that was open when the topic was deleted; its outcome is unknown");
             });
         }
+    }
+
+    /// No coordinator here knows the transactions that a mirror has copied.
+    private boolean isAbandoned(ActiveProducer producer, TopicDeletion deletion, ClusterImage now) {
+        return MirroredProducerIds.contains(producer.producerId())
+                || (clock.retentionNowMs() - deletion.deletedMs() > abortAfterMs && allCoordinatorsLead(now));
     }
 
     /// False for the outcome of an earlier transaction of the same producer.

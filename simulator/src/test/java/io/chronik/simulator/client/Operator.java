@@ -6,11 +6,13 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.server.controller.ControllerRequest;
 import io.chronik.server.controller.ControllerRequests;
 import io.chronik.server.controller.ControllerService;
+import io.chronik.server.trash.TrashChange;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.SimulatedTopics;
 import io.chronik.simulator.oracle.Oracle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.ElectionType;
@@ -19,6 +21,7 @@ import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
@@ -48,7 +51,8 @@ public final class Operator {
                         .run(() -> cluster.node(leader.node()).running().ifPresent(running -> {
                             var _ = request.apply(running.controller()).whenComplete((answer, failure) -> {
                                 cluster.trace("operator: %s %s", answer, failure);
-                                Oracle.check(!(failure instanceof UnknownServerException), "M2: %s", failure);
+                                Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+ Oracle.check(!(cause instanceof UnknownServerException), "M2: %s", failure);
                             });
                         })));
     }
@@ -92,6 +96,15 @@ public final class Operator {
                         .setTopic(cluster.topics().name(partition))
                         .setPartitions(List.of(cluster.topics().number(partition))));
         ask(controller -> controller.submit(ControllerRequests.ELECT_LEADERS, request));
+    }
+
+    public void delete(String topic) {
+        DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTopicNames(List.of(topic));
+        ask(controller -> controller.submit(ControllerRequests.DELETE_TOPICS, request));
+    }
+
+    public void changeTrash(TrashChange change) {
+        ask(controller -> TrashChange.DECISION.submit(controller, change));
     }
 
     /// Segments become a little longer.

@@ -186,7 +186,7 @@ public final class SimulatedClient {
         SimulatedNode asked = chance.pick(cluster.nodes());
         asked.running().ifPresent(running -> {
             running.known()
-                    .partition(cluster.topics().id(partition))
+                    .partition(cluster.topics().id(running.known(), partition))
                     .filter(PartitionImage::hasLeader)
                     .ifPresent(state -> believedLeader = state.leader());
         });

@@ -1,8 +1,10 @@
 package io.chronik.simulator.mutants;
 
+import com.squareup.wire.schema.Location;
 import io.chronik.simulator.BalancingSimulation;
 import io.chronik.simulator.LinkSimulation;
 import io.chronik.simulator.Simulation;
+import io.chronik.simulator.TrashSimulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -50,6 +52,11 @@ final class MutantCode extends ClassLoader {
     /// The same in the simulation of balancing.
     Optional<String> runBalancing(long seed) {
         return run(BalancingSimulation.class.getName(), seed);
+    }
+
+    /// The same in the simulation of the trash.
+    Optional<String> runTrash(long seed) {
+        return run(TrashSimulation.class.getName(), seed);
     }
 
     /// The same in the crash simulation of `log`.

@@ -35,8 +35,8 @@ final class DurableLog {
     }
 
     @SuppressWarnings("ReferenceEquality") // Another disk is another object.
-    boolean isOn(SimulatedDisk asked) {
-        return disk == asked;
+    boolean isAt(SimulatedDisk askedDisk, Path askedDirectory) {
+        return disk == askedDisk && directory.equals(askedDirectory);
     }
 
     boolean holds(Batch batch) {

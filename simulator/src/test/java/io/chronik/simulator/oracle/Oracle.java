@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// - O6: a follower durably holds everything below its fetch offset.
 /// - O7: an acknowledged record is in the log once, in its producer's order, at the acknowledged offset.
 /// - O8: a leader never reports an end offset below what an earlier leader committed.
+/// - U1: a restored partition has a new leader epoch, and an ISR from the old one that has all committed data.
 /// - M1: nodes that have applied the same amount of metadata have the same image.
 /// - M2: no request from a node makes the controller fail.
 /// - M3, M4: at the end every node has all metadata, and a snapshot of it loads to an equal image.
@@ -64,7 +65,7 @@ public final class Oracle {
 
         DurableLog on(int node) {
             DurableLog known = disks.get(node);
-            if (known != null && known.isOn(cluster.node(node).disk())) return known;
+            if (known != null && known.isAt(cluster.node(node).disk(), cluster.node(node).directory(index))) return known;
             DurableLog log =
                     new DurableLog(cluster.node(node).disk(), cluster.node(node).directory(index));
             disks.put(node, log);
@@ -182,11 +183,22 @@ public final class Oracle {
 
     public void onCommitted(ClusterImage before, ClusterImage after) {
         for (int index = 0; index < cluster.topics().count(); index++) {
-            onCommitted(
-                    index,
-                    cluster.topics().partition(before, index),
-                    cluster.topics().partition(after, index));
+            if (!cluster.topics().exists(after, index)) continue;
+            PartitionImage old = cluster.topics().partition(before, index);
+            PartitionImage state = cluster.topics().partition(after, index);
+            if (!cluster.topics().exists(before, index)) onRestored(index, old, state);
+            onCommitted(index, old, state);
         }
+    }
+
+    private void onRestored(int index, PartitionImage trashed, PartitionImage state) {
+        check(
+                state.leaderEpoch() > trashed.leaderEpoch() && trashed.isr().containsAll(state.isr()),
+                "U1: %s is restored as %s",
+                trashed,
+                state);
+        // Without a leader, the ISR may still name a node that has not yet reported its empty disk.
+        if (state.hasLeader()) checkInSync(of(index), state, of(index).committed.all(), "U1: the restore");
     }
 
     private void onCommitted(int index, PartitionImage old, PartitionImage state) {
@@ -284,6 +296,7 @@ public final class Oracle {
 
     public void atEnd() {
         for (int index = 0; index < cluster.topics().count(); index++) {
+            if (!cluster.topics().exists(cluster.image(), index)) continue;
             OfPartition partition = of(index);
             PartitionImage state = state(partition);
             check(state.leader() >= 0, "partition %d has no leader: %s", index, state);

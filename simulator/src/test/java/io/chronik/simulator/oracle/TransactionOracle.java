@@ -2,6 +2,7 @@ package io.chronik.simulator.oracle;
 
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.AbortedTransaction;
+import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
@@ -21,6 +22,7 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.transaction.TransactionCoordinatorRecordSerde;
 import org.apache.kafka.coordinator.transaction.generated.TransactionLogKey;
 import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
+import org.jspecify.annotations.Nullable;
 
 /// Compares the transactions in partitions, and what consumers see of them, with what producers have sent and been
 /// told. The [Oracle] tells it what leaders have committed.
@@ -79,8 +81,12 @@ final class TransactionOracle {
         /// committed or not, as Kafka does: what it says is decided.
         long inheritedEnd;
 
-        void onLog(LogView log) {
-            if (logEnd < 0 || log.endOffset() < logEnd) inheritedEnd = log.endOffset();
+        /// A restored topic's log is opened again by the same process.
+        @Nullable Partition opened;
+
+        void onLog(Partition partition, LogView log) {
+            if (!partition.equals(opened) || log.endOffset() < logEnd) inheritedEnd = log.endOffset();
+            opened = partition;
             logEnd = log.endOffset();
         }
     }
@@ -110,8 +116,10 @@ final class TransactionOracle {
 
     private void onWritten(int index, Batch batch) {
         TransactionLogValue state = byProducer.get(batch.producerId());
+        // A deletion can leave records that are committed only after the restore, when their transaction is over.
+        boolean interrupted = hasMissedMarker(index, batch.producerId());
         Oracle.check(
-                state != null && isIn(state, index),
+                interrupted || (state != null && isIn(state, index)),
                 "T7: partition %d has %s, and the coordinator does not know: %s",
                 index,
                 batch,
@@ -122,7 +130,7 @@ final class TransactionOracle {
             return;
         }
         SimulatedTransaction.Sent sent = cluster.transactions().sentAs(index, batch);
-        sent.transaction().checkWrites(batch, index);
+        if (!interrupted) sent.transaction().checkWrites(batch, index);
         TransactionsOfPartition.Run run = known.add(batch, sent.transaction());
         Oracle.check(
                 sent.transaction().equals(run.of) && sent.index() == run.batches.size() - 1,
@@ -131,6 +139,12 @@ final class TransactionOracle {
                 sent.index(),
                 sent.transaction(),
                 run);
+    }
+
+    /// Whether the metadata has the outcome of a transaction of this producer, in place of a marker.
+    private boolean hasMissedMarker(int index, long producerId) {
+        return cluster.image().trash().deletionsOf(cluster.topics().id(index).topicId()).stream()
+                .anyMatch(deletion -> deletion.outcomes().containsKey(producerId));
     }
 
     private boolean isIn(TransactionLogValue state, int index) {
@@ -164,7 +178,7 @@ final class TransactionOracle {
             decided.add(new Decided(state.producerId(), state.producerEpoch(), status == PREPARE_COMMIT));
         } else if (before != null && isEnding(before)) {
             partitions.forEach((index, partition) -> Oracle.check(
-                    !partition.transactions.isOpen(before.producerId()),
+                    !partition.transactions.isOpen(before.producerId()) || hasMissedMarker(index, before.producerId()),
                     "T7: %s has ended, and partition %d does not know: %s",
                     id,
                     index,
@@ -184,7 +198,7 @@ final class TransactionOracle {
         OfPartition partition = of(replica.partitionIndex());
         Seen seen =
                 partition.replicas.computeIfAbsent(replica.node().id() + "/" + replica.incarnation(), _ -> new Seen());
-        seen.onLog(view.log());
+        seen.onLog(replica.partition(), view.log());
         long end = view.lastStableOffset();
         long before = seen.stableEnd;
         if (end == before || !serves(replica, view)) return;

@@ -1,0 +1,32 @@
+package io.chronik.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Runs `-Dsim.trash.seeds` seeds from `-Dsim.trash.first` on.
+class TrashSimulationTest {
+    private static final int SEEDS = Integer.getInteger("sim.trash.seeds", 45);
+    private static final long FIRST = Long.getLong("sim.trash.first", 0);
+
+    @Test
+    void deletingRestoringAndPurgingTopicsBreaksNoInvariant() {
+        List<TrashSimulation.Result> results = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            try {
+                results.add(TrashSimulation.run(seed));
+            } catch (AssertionError e) {
+                failures.add(e.getMessage());
+            }
+        }
+
+        assertThat(failures).isEmpty();
+        if (SEEDS < 30) return; // A few seeds may not have everything.
+        assertThat(results.stream().mapToInt(TrashSimulation.Result::restores).sum()).isGreaterThan(SEEDS);
+        assertThat(results).anyMatch(result -> result.purges() > 0).anyMatch(result -> result.outcomes() > 0);
+    }
+}
