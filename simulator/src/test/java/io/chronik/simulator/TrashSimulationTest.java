@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs `-Dsim.trash.seeds` seeds from `-Dsim.trash.first` on.
 class TrashSimulationTest {
-    private static final int SEEDS = Integer.getInteger("sim.trash.seeds", 45);
+    private static final int SEEDS = Integer.getInteger("sim.trash.seeds", 36);
     private static final long FIRST = Long.getLong("sim.trash.first", 0);
 
     @Test

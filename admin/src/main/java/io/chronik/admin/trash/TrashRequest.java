@@ -26,7 +26,11 @@ public sealed interface TrashRequest {
     /// @param force accepts missing records, or additional readers under the new name
     record RestoreFromTrash(
             String topic, Optional<Uuid> id, Optional<String> as, Map<String, String> configs, boolean force)
-            implements TrashRequest {}
+            implements TrashRequest {
+        public String newName() {
+            return as.orElse(topic);
+        }
+    }
 
     /// Deletes for good the trashed topics with these names, or of those only the one with `id`.
     record PurgeFromTrash(Set<String> topics, Optional<Uuid> id) implements TrashRequest {}

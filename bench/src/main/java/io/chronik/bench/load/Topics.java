@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /// Creates the benchmark's topics and counts their records, through the Admin client.
@@ -192,8 +195,22 @@ public final class Topics implements AutoCloseable {
         boolean holds() throws Exception;
     }
 
+    /// Deletes for good, so that the files of one measurement do not take the next one's disk and page cache.
     public void delete(String name) {
+        switchOffTrash();
         get(admin.deleteTopics(List.of(name)).all());
+    }
+
+    private void switchOffTrash() {
+        var off = new AlterConfigOp(new ConfigEntry("chronik.trash.retention.ms", "0"), AlterConfigOp.OpType.SET);
+        var cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
+        // A broker without a trash may reject the setting.
+        admin.incrementalAlterConfigs(Map.of(cluster, List.of(off)))
+                .all()
+                .toCompletionStage()
+                .exceptionally(_ -> null)
+                .toCompletableFuture()
+                .join();
     }
 
     /// Records in the topic: end offsets minus start offsets.

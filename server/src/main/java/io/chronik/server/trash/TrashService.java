@@ -24,39 +24,25 @@ import io.chronik.metadata.controller.trash.TrashPurges;
 import io.chronik.replication.WallClock;
 import io.chronik.server.authorization.AdminChange;
 import io.chronik.server.authorization.ClientPermissions;
-import io.chronik.server.authorization.Permission;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.extension.ExtensionService;
 import io.chronik.server.feature.ClusterContext;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.resource.ResourceType;
 
 /// Serves the clients' requests about the trash, on whichever node receives them.
-///
-/// A listing shows the topics that the client may describe. A purge needs DELETE. A restore needs DELETE on the old
-/// name and CREATE on the new one; if they differ, also READ on the old one, and no [AdditionalReaders].
 final class TrashService implements ExtensionService<TrashRequest, TrashResponse> {
-    private static final Permission DESCRIBE = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
-    private static final Permission READ = Permission.of(ResourceType.TOPIC, AclOperation.READ);
-    private static final Permission DELETE = Permission.of(ResourceType.TOPIC, AclOperation.DELETE);
-    private static final Permission CREATE =
-            Permission.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
-    private static final int READERS_IN_MESSAGE = 10;
-
     private final ClusterContext cluster;
     private final MetadataService metadata;
     private final TrashFiles files;
@@ -76,16 +62,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
 
     @Override
     public void authorize(TrashRequest request, ClientPermissions permissions) {
-        switch (request) {
-            case DescribeTrash _, ListTrash _ -> {}
-            case PurgeFromTrash purge ->
-                purge.topics().forEach(topic -> ExtensionService.require(permissions, DELETE.on(topic)));
-            case RestoreFromTrash restore -> {
-                ExtensionService.require(permissions, DELETE.on(restore.topic()));
-                ExtensionService.require(permissions, CREATE.on(newName(restore)));
-                if (renames(restore)) ExtensionService.require(permissions, READ.on(restore.topic()));
-            }
-        }
+        TrashAuthorization.check(request, permissions);
     }
 
     @Override
@@ -116,7 +93,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
         ClusterImage image = metadata.image();
         TrashStatus status = status(image);
         List<TrashedTopic> topics = image.trash().oldestFirst().reversed().stream()
-                .filter(topic -> permissions.isAllowed(DESCRIBE.on(topic.name())))
+                .filter(topic -> TrashAuthorization.maySee(topic.name(), permissions))
                 .toList();
         TrashCopies copies =
                 withSizes && !topics.isEmpty() ? TrashCopies.ask(cluster, files, Optional.empty()) : TrashCopies.NONE;
@@ -154,11 +131,11 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
         if (named.isEmpty()) throw notInTrash(request.topic(), request.id());
         TrashedTopic topic = named.getLast();
         List<String> warnings = new ArrayList<>();
-        if (renames(request)) checkReaders(request, image, permissions).ifPresent(warnings::add);
+        TrashAuthorization.checkReaders(request, additionalReaders(request, image), permissions).ifPresent(warnings::add);
         TrashCopies copies = TrashCopies.ask(cluster, files, Optional.of(topic.id()));
         var decided = new RestoreDecision.Request(
                 topic.id(),
-                newName(request),
+                request.newName(),
                 Uuid.randomUuid(),
                 request.configs(),
                 request.force(),
@@ -176,31 +153,19 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
                     + ". `chronik topic trash` lists the others, and --id picks one.");
         }
         return new RestoredTopic(
-                newName(request),
+                request.newName(),
                 restored.topicId().toString(),
                 topic.partitions().size(),
                 copies.sizeBytes(topic.id()),
                 warnings);
     }
 
-    /// Only a client that could change the ACLs anyway may insist. Returns the warning for that case.
-    private Optional<String> checkReaders(RestoreFromTrash request, ClusterImage image, ClientPermissions permissions) {
-        if (!cluster.security().isAuthorizationEnabled()) return Optional.empty();
+    private SortedSet<String> additionalReaders(RestoreFromTrash request, ClusterImage image) {
+        if (!cluster.security().isAuthorizationEnabled()) return Collections.emptySortedSet();
         boolean allowIfNoAcl = nodeValue(image, "allow.everyone.if.no.acl.found")
                 .map(value -> Boolean.parseBoolean(value.strip()))
                 .orElse(false);
-        SortedSet<String> readers =
-                AdditionalReaders.of(image.security().acls(), request.topic(), newName(request), allowIfNoAcl);
-        if (readers.isEmpty()) return Optional.empty();
-        boolean managesAcls =
-                permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
-        String who = managesAcls
-                ? readers.stream().limit(READERS_IN_MESSAGE).collect(Collectors.joining(", "))
-                : "other principals";
-        String problem = "The ACLs let " + who + " read " + newName(request) + " but not " + request.topic() + ".";
-        if (managesAcls && request.force()) return Optional.of(problem);
-        throw new TopicAuthorizationException(problem + " Choose another name, or change the ACLs. With ALTER on the"
-                + " cluster, --force accepts the additional readers.");
+        return AdditionalReaders.of(image.security().acls(), request.topic(), request.newName(), allowIfNoAcl);
     }
 
     private PurgedTopics purge(PurgeFromTrash request) {
@@ -231,7 +196,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
             case DescribeTrash _, ListTrash _ -> List.of();
             case RestoreFromTrash restore ->
                 List.of(AdminChange.of("topic restored", errorCode)
-                        .with("topic", newName(restore))
+                        .with("topic", restore.newName())
                         .with("deletedTopic", restore.topic())
                         .with("forced", restore.force()));
             case PurgeFromTrash purge ->
@@ -259,13 +224,5 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
                         cluster.nodeId(),
                         cluster.node().config().settings().set())
                 .nodeValue(setting);
-    }
-
-    private static String newName(RestoreFromTrash request) {
-        return request.as().orElse(request.topic());
-    }
-
-    private static boolean renames(RestoreFromTrash request) {
-        return !newName(request).equals(request.topic());
     }
 }

@@ -29,12 +29,12 @@ class TrashMutantsTest {
                         "a node with an empty disk stays in the ISRs of the trash",
                         "NodeLifecycle",
                         "if (lostData) commands.addAll(",
-                        "if (false) commands.addAll("),
+                        "if (false) commands.addAll(", 12L),
                 mutant(
                         "a start quarantines trashed topics",
                         "PartitionRegistry",
                         "if (trashed.isNeeded(stored, image)) continue;",
-                        "if (trashed.isNeeded(stored, image) && image.topic(stored.topicId()).isPresent()) continue;"),
+                        "if (trashed.isNeeded(stored, image) && image.topic(stored.topicId()).isPresent()) continue;", 1L),
                 mutant(
                         "a purge leaves the files",
                         "TrashedReplicas",
@@ -44,7 +44,7 @@ class TrashMutantsTest {
                         "an interrupted transaction is always aborted",
                         "RestoredTransactions",
                         "!outcome.commits()",
-                        "true"));
+                        "true", 15L));
     }
 
     @ParameterizedTest
@@ -53,6 +53,6 @@ class TrashMutantsTest {
         MutantCode code = MutantCode.of(mutant);
         LongStream seeds = LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, SEEDS));
 
-        assertThat(seeds.anyMatch(seed -> code.runTrash(seed).map(f -> {System.out.println("FOUND " + mutant + " " + f.lines().findFirst().get()); return f;}).isPresent())).isTrue();
+        assertThat(seeds.anyMatch(seed -> code.runTrash(seed).isPresent())).isTrue();
     }
 }

@@ -74,7 +74,7 @@ class ConfigApisTest {
 
         // Then
         assertThat(result.errorCode()).isEqualTo(Errors.NONE.code());
-        assertThat(result.configs()).hasSize(38).allSatisfy(setting -> {
+        assertThat(result.configs()).hasSize(39).allSatisfy(setting -> {
             assertThat(setting.readOnly()).isFalse();
             assertThat(setting.isSensitive()).isFalse();
             if (version >= 3) {

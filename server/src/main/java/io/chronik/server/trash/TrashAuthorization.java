@@ -1,0 +1,64 @@
+package io.chronik.server.trash;
+
+import io.chronik.admin.trash.TrashRequest;
+import io.chronik.admin.trash.TrashRequest.DescribeTrash;
+import io.chronik.admin.trash.TrashRequest.ListTrash;
+import io.chronik.admin.trash.TrashRequest.PurgeFromTrash;
+import io.chronik.admin.trash.TrashRequest.RestoreFromTrash;
+import io.chronik.server.authorization.ClientPermissions;
+import io.chronik.server.authorization.Permission;
+import io.chronik.server.extension.ExtensionService;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.resource.ResourceType;
+
+/// The permissions that requests about the trash need.
+///
+/// A listing shows the topics that the client may describe. A purge needs DELETE. A restore needs DELETE on the old
+/// name and CREATE on the new one; if they differ, also READ on the old one, and no [AdditionalReaders].
+final class TrashAuthorization {
+    private static final Permission DESCRIBE = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
+    private static final Permission READ = Permission.of(ResourceType.TOPIC, AclOperation.READ);
+    private static final Permission DELETE = Permission.of(ResourceType.TOPIC, AclOperation.DELETE);
+    private static final Permission CREATE =
+            Permission.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
+    private static final int READERS_IN_MESSAGE = 10;
+
+    private TrashAuthorization() {}
+
+    /// Throws unless the client may send `request`.
+    static void check(TrashRequest request, ClientPermissions permissions) {
+        switch (request) {
+            case DescribeTrash _, ListTrash _ -> {}
+            case PurgeFromTrash purge ->
+                purge.topics().forEach(topic -> ExtensionService.require(permissions, DELETE.on(topic)));
+            case RestoreFromTrash restore -> {
+                ExtensionService.require(permissions, DELETE.on(restore.topic()));
+                ExtensionService.require(permissions, CREATE.on(restore.newName()));
+                if (!restore.newName().equals(restore.topic())) ExtensionService.require(permissions, READ.on(restore.topic()));
+            }
+        }
+    }
+
+    static boolean maySee(String topic, ClientPermissions permissions) {
+        return permissions.isAllowed(DESCRIBE.on(topic));
+    }
+
+    /// Throws if there are additional `readers`. Only a client that could change the ACLs anyway may insist, or learn
+    /// who they are. Returns the warning for that case.
+    static Optional<String> checkReaders(
+            RestoreFromTrash request, SortedSet<String> readers, ClientPermissions permissions) {
+        if (readers.isEmpty()) return Optional.empty();
+        boolean managesAcls = permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
+        String who = managesAcls
+                ? readers.stream().limit(READERS_IN_MESSAGE).collect(Collectors.joining(", "))
+                : "other principals";
+        String problem = "The ACLs let " + who + " read " + request.newName() + " but not " + request.topic() + ".";
+        if (managesAcls && request.force()) return Optional.of(problem);
+        throw new TopicAuthorizationException(problem + " Choose another name, or change the ACLs. With ALTER on the"
+                + " cluster, --force accepts the additional readers.");
+    }
+}
