@@ -123,10 +123,12 @@ final class Nemesis {
     /// No process writes the partition any more, and another node has all of it.
     private boolean isSafeInTrash(int index, List<Integer> isr, int node) {
         return !cluster.topics().exists(cluster.image(), index)
-                && isr.stream().anyMatch(other -> other != node && !cluster.node(other).hasLostDisk())
+                && isr.stream()
+                        .anyMatch(other -> other != node && !cluster.node(other).hasLostDisk())
                 && cluster.nodes().stream()
                         .flatMap(other -> other.running().stream())
-                        .allMatch(running -> running.known().appliedIndex() == cluster.image().appliedIndex()
+                        .allMatch(running -> running.known().appliedIndex()
+                                        == cluster.image().appliedIndex()
                                 && running.partition(index).isEmpty());
     }
 

@@ -249,8 +249,10 @@ public final class SimulatedNode {
                     ? ClientApis.of(id, process, member.metadata(registry), registry, cluster.topics(), peers)
                     : ClientApis.none();
             handlers.putAll(clientApis.ofNodes());
-            handlers.putIfAbsent(ApiKeys.DESCRIBE_CLUSTER, request -> TrashChange.DECISION.onForwarded(controller, request));
-            registry.addLeadershipListener(new RestoredTransactions(image::current, () -> cluster.time().nowMs(), Long.MAX_VALUE));
+            handlers.putIfAbsent(
+                    ApiKeys.DESCRIBE_CLUSTER, request -> TrashChange.DECISION.onForwarded(controller, request));
+            registry.addLeadershipListener(new RestoredTransactions(
+                    image::current, () -> cluster.time().nowMs(), Long.MAX_VALUE));
         }
 
         private ClusterMember member(long recoveredIndex) {

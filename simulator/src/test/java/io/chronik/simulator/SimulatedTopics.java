@@ -32,7 +32,8 @@ public final class SimulatedTopics implements TopicSettingsSource {
     public static final String SEGMENT_BYTES = "segment.bytes";
     static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
-    private static final PartitionImage PURGED = new PartitionImage(List.of(), List.of(), PartitionImage.NO_LEADER, 0, 0);
+    private static final PartitionImage PURGED =
+            new PartitionImage(List.of(), List.of(), PartitionImage.NO_LEADER, 0, 0);
     private static final int SCALE = 1_024;
     private static final int NO_NODE = -1;
     private static final int COORDINATORS_REPLICAS = 3;

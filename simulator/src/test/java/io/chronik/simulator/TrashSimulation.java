@@ -57,7 +57,8 @@ public final class TrashSimulation {
         try {
             return simulation.run();
         } catch (RuntimeException | Error e) {
-            throw new AssertionError("trash seed " + seed + " at " + simulation.cluster.time().nowUs() + " us: " + e, e);
+            throw new AssertionError(
+                    "trash seed " + seed + " at " + simulation.cluster.time().nowUs() + " us: " + e, e);
         }
     }
 
@@ -122,7 +123,9 @@ public final class TrashSimulation {
     }
 
     private void deleteAllAndLoseDisk() {
-        indexes().forEach(index -> operator.delete(cluster.topics().id(cluster.image(), index).topic()));
+        indexes()
+                .forEach(index -> operator.delete(
+                        cluster.topics().id(cluster.image(), index).topic()));
         nemesis.loseDisk();
     }
 
@@ -137,24 +140,31 @@ public final class TrashSimulation {
 
     /// Repeats, because requests get lost, and a deletion may still be on its way.
     private void restoreAll(int times) {
-        indexes().filter(index -> !cluster.topics().exists(cluster.image(), index)).forEach(this::restore);
+        indexes()
+                .filter(index -> !cluster.topics().exists(cluster.image(), index))
+                .forEach(this::restore);
         if (times > 1) cluster.time().afterMs(100, () -> restoreAll(times - 1));
     }
 
     /// U2: a topic is gone only if it was purged, and then no node has a directory of it.
     private void checkPurged() {
-        indexes().filter(index -> !cluster.topics().exists(cluster.image(), index)).forEach(index -> {
-            Oracle.check(purged.contains(index), "U2: partition %d was neither restored nor purged", index);
-            for (SimulatedNode node : cluster.nodes()) {
-                List<String> names = node.disk().list(Objects.requireNonNull(node.directory(index).getParent()));
-                List<StoredPartition> left = names.stream()
-                        .flatMap(name -> PartitionDirectory.identify(name).stream())
-                        .filter(stored -> stored.topicId().getLeastSignificantBits() == index)
-                        .filter(stored -> cluster.image().topic(stored.topicId()).isEmpty())
-                        .toList();
-                Oracle.check(left.isEmpty(), "U2: node %d still has %s", node.id(), left);
-            }
-        });
+        indexes()
+                .filter(index -> !cluster.topics().exists(cluster.image(), index))
+                .forEach(index -> {
+                    Oracle.check(purged.contains(index), "U2: partition %d was neither restored nor purged", index);
+                    for (SimulatedNode node : cluster.nodes()) {
+                        List<String> names = node.disk()
+                                .list(Objects.requireNonNull(
+                                        node.directory(index).getParent()));
+                        List<StoredPartition> left = names.stream()
+                                .flatMap(name -> PartitionDirectory.identify(name).stream())
+                                .filter(stored -> stored.topicId().getLeastSignificantBits() == index)
+                                .filter(stored ->
+                                        cluster.image().topic(stored.topicId()).isEmpty())
+                                .toList();
+                        Oracle.check(left.isEmpty(), "U2: node %d still has %s", node.id(), left);
+                    }
+                });
     }
 
     private IntStream indexes() {

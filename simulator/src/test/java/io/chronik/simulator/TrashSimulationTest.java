@@ -26,7 +26,8 @@ class TrashSimulationTest {
 
         assertThat(failures).isEmpty();
         if (SEEDS < 30) return; // A few seeds may not have everything.
-        assertThat(results.stream().mapToInt(TrashSimulation.Result::restores).sum()).isGreaterThan(SEEDS);
+        assertThat(results.stream().mapToInt(TrashSimulation.Result::restores).sum())
+                .isGreaterThan(SEEDS);
         assertThat(results).anyMatch(result -> result.purges() > 0).anyMatch(result -> result.outcomes() > 0);
     }
 }

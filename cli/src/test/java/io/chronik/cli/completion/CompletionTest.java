@@ -68,7 +68,7 @@ class CompletionTest {
                         "chronik completion "))
                 .containsExactly(
                         "topic",
-                        "create list describe alter delete",
+                        "create list describe alter delete trash restore",
                         "create",
                         "create",
                         "--partitions",

@@ -51,11 +51,13 @@ class TrashedOffsetsTest {
     }
 
     private static Command create(String name, Uuid id) {
-        return new Command.CreateTopic(name, id, List.of(PartitionImage.fresh(List.of(1), List.of(1))), new TreeMap<>());
+        return new Command.CreateTopic(
+                name, id, List.of(PartitionImage.fresh(List.of(1), List.of(1))), new TreeMap<>());
     }
 
     private void commit(String topic, long offset) {
-        var partition = new OffsetCommitRequestPartition().setCommittedOffset(offset).setCommittedMetadata("note");
+        var partition =
+                new OffsetCommitRequestPartition().setCommittedOffset(offset).setCommittedMetadata("note");
         var request = new OffsetCommitRequestData()
                 .setGroupId(GROUP)
                 .setGenerationIdOrMemberEpoch(-1)
@@ -63,7 +65,8 @@ class TrashedOffsetsTest {
                         .setName(topic)
                         .setTopicId(node.image.topic(topic).orElseThrow().id())
                         .setPartitions(List.of(partition))));
-        assertThat(GroupNode.errorOf(await(node.groups.commitOffsets(GroupNode.context(ApiKeys.OFFSET_COMMIT), request))))
+        assertThat(GroupNode.errorOf(
+                        await(node.groups.commitOffsets(GroupNode.context(ApiKeys.OFFSET_COMMIT), request))))
                 .isEqualTo(Errors.NONE);
     }
 
@@ -71,14 +74,18 @@ class TrashedOffsetsTest {
         await(node.groups.whenOffsetsFollow(node.image, GROUP));
         var all = new OffsetFetchRequestGroup().setGroupId(GROUP).setTopics(null);
         return await(node.groups.fetchOffsets(GroupNode.context(ApiKeys.OFFSET_FETCH), all, true)).topics().stream()
-                .collect(Collectors.toMap(topic -> topic.name(), topic -> topic.partitions().getFirst().committedOffset()));
+                .collect(Collectors.toMap(
+                        topic -> topic.name(),
+                        topic -> topic.partitions().getFirst().committedOffset()));
     }
 
     /// Including the parked ones.
     private Set<String> storedNames() {
         var all = new OffsetFetchRequestGroup().setGroupId(GROUP).setTopics(null);
         GroupShards shards = (GroupShards) node.coordinator.shards();
-        return await(shards.library().fetchOffsets(GroupNode.context(ApiKeys.OFFSET_FETCH), all, true)).topics().stream()
+        return await(shards.library().fetchOffsets(GroupNode.context(ApiKeys.OFFSET_FETCH), all, true))
+                .topics()
+                .stream()
                 .map(topic -> topic.name())
                 .collect(Collectors.toSet());
     }

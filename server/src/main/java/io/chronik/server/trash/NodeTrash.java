@@ -35,7 +35,11 @@ public final class NodeTrash {
                         request -> request.offLoop(
                                 request.guarded(() -> TrashCopies.respond(request, trash.files.get()))));
         cluster.metadata().addListener(trash::onImage);
-        cluster.replicas().addLeadershipListener(RestoredTransactions.of(cluster.metadata()::image, clock, cluster.node().config().settings()));
+        cluster.replicas()
+                .addLeadershipListener(RestoredTransactions.of(
+                        cluster.metadata()::image,
+                        clock,
+                        cluster.node().config().settings()));
         cluster.node().metrics().register(trash::collect);
         cluster.node()
                 .health()

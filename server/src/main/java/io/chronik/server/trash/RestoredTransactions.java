@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /// still open at its coordinator. If it has none when it must have timed out, it is aborted.
 ///
 /// @param abortAfterMs how long after the deletion an unknown outcome is awaited
-public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock, long abortAfterMs) implements LeadershipListener {
+public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock, long abortAfterMs)
+        implements LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(RestoredTransactions.class);
 
     /// Time for a coordinator to notice a timeout and record the outcome, even if it fails over meanwhile.

@@ -38,7 +38,8 @@ final class TrashAuthorization {
             case RestoreFromTrash restore -> {
                 ExtensionService.require(permissions, DELETE.on(restore.topic()));
                 ExtensionService.require(permissions, CREATE.on(restore.newName()));
-                if (!restore.newName().equals(restore.topic())) ExtensionService.require(permissions, READ.on(restore.topic()));
+                if (!restore.newName().equals(restore.topic()))
+                    ExtensionService.require(permissions, READ.on(restore.topic()));
             }
         }
     }
@@ -52,7 +53,8 @@ final class TrashAuthorization {
     static Optional<String> checkReaders(
             RestoreFromTrash request, SortedSet<String> readers, ClientPermissions permissions) {
         if (readers.isEmpty()) return Optional.empty();
-        boolean managesAcls = permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
+        boolean managesAcls =
+                permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
         String who = managesAcls
                 ? readers.stream().limit(READERS_IN_MESSAGE).collect(Collectors.joining(", "))
                 : "other principals";

@@ -131,7 +131,8 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
         if (named.isEmpty()) throw notInTrash(request.topic(), request.id());
         TrashedTopic topic = named.getLast();
         List<String> warnings = new ArrayList<>();
-        TrashAuthorization.checkReaders(request, additionalReaders(request, image), permissions).ifPresent(warnings::add);
+        TrashAuthorization.checkReaders(request, additionalReaders(request, image), permissions)
+                .ifPresent(warnings::add);
         TrashCopies copies = TrashCopies.ask(cluster, files, Optional.of(topic.id()));
         var decided = new RestoreDecision.Request(
                 topic.id(),

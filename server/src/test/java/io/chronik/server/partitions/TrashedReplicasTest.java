@@ -60,7 +60,15 @@ class TrashedReplicasTest implements DiskSyncer.Listener, TopicSettingsSource {
         directory = dataDir.resolve("partitions").resolve(ORDERS.topicId() + "-0");
         store = FileLogStore.open(new FileDisk(), dataDir, LogStoreOptions.defaults(), this);
         registry = new PartitionRegistry(
-                SELF, store, lanes::lane, lanes.workers(), System::currentTimeMillis, this, new NoPeers(), 10_000, MemoryPool::unlimited);
+                SELF,
+                store,
+                lanes::lane,
+                lanes.workers(),
+                System::currentTimeMillis,
+                this,
+                new NoPeers(),
+                10_000,
+                MemoryPool::unlimited);
         registry.addLeadershipListener(new RestoredTransactions(() -> image, () -> nowMs, ABORT_AFTER_MS));
     }
 
@@ -104,8 +112,8 @@ class TrashedReplicasTest implements DiskSyncer.Listener, TopicSettingsSource {
         publish(new Command.CreateTopic("orders", ORDERS.topicId(), List.of(state), new TreeMap<>()));
         Partition partition = registry.find(ORDERS).orElseThrow();
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
-        MemoryRecords batch =
-                MemoryRecords.withTransactionalRecords(Compression.NONE, PRODUCER, (short) 0, 0, new SimpleRecord(new byte[1]));
+        MemoryRecords batch = MemoryRecords.withTransactionalRecords(
+                Compression.NONE, PRODUCER, (short) 0, 0, new SimpleRecord(new byte[1]));
         partition.lane().execute(() -> {
             var _ = partition.admitTransaction(PRODUCER, (short) 0, true, partition.view());
             partition.append(batch, Acks.ALL, 20_000, outcome::complete);

@@ -33,7 +33,8 @@ class AdditionalReadersTest {
         ALLOW bob READ new                                       | true  |
         """)
     void namesWhoCouldReadOnlyTheNewName(String acls, boolean allowIfNoAcl, @Nullable String expected) {
-        List<AclBinding> bindings = Stream.of(acls.split("; ", -1)).map(AdditionalReadersTest::acl).toList();
+        List<AclBinding> bindings =
+                Stream.of(acls.split("; ", -1)).map(AdditionalReadersTest::acl).toList();
 
         assertThat(AdditionalReaders.of(bindings, "old", "new", allowIfNoAcl))
                 .containsExactlyElementsOf(expected == null ? List.of() : List.of(expected));

@@ -75,6 +75,7 @@ class TrashAuthorizationTest {
                 .hasMessageNotContaining("bob");
         assertThatThrownBy(() -> TrashAuthorization.checkReaders(restore("new", false), readers, manager))
                 .hasMessageContaining("User:bob");
-        assertThat(TrashAuthorization.checkReaders(restore("new", true), readers, manager)).isPresent();
+        assertThat(TrashAuthorization.checkReaders(restore("new", true), readers, manager))
+                .isPresent();
     }
 }

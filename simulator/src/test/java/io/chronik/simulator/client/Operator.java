@@ -52,7 +52,7 @@ public final class Operator {
                             var _ = request.apply(running.controller()).whenComplete((answer, failure) -> {
                                 cluster.trace("operator: %s %s", answer, failure);
                                 Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
- Oracle.check(!(cause instanceof UnknownServerException), "M2: %s", failure);
+                                Oracle.check(!(cause instanceof UnknownServerException), "M2: %s", failure);
                             });
                         })));
     }

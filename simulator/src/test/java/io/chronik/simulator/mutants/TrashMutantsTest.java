@@ -29,12 +29,14 @@ class TrashMutantsTest {
                         "a node with an empty disk stays in the ISRs of the trash",
                         "NodeLifecycle",
                         "if (lostData) commands.addAll(",
-                        "if (false) commands.addAll(", 12L),
+                        "if (false) commands.addAll(",
+                        12L),
                 mutant(
                         "a start quarantines trashed topics",
                         "PartitionRegistry",
                         "if (trashed.isNeeded(stored, image)) continue;",
-                        "if (trashed.isNeeded(stored, image) && image.topic(stored.topicId()).isPresent()) continue;", 1L),
+                        "if (trashed.isNeeded(stored, image) && image.topic(stored.topicId()).isPresent()) continue;",
+                        1L),
                 mutant(
                         "a purge leaves the files",
                         "TrashedReplicas",
@@ -44,14 +46,16 @@ class TrashMutantsTest {
                         "an interrupted transaction is always aborted",
                         "RestoredTransactions",
                         "!outcome.commits()",
-                        "true", 15L));
+                        "true",
+                        15L));
     }
 
     @ParameterizedTest
     @MethodSource("mutants")
     void isFound(Mutant mutant) {
         MutantCode code = MutantCode.of(mutant);
-        LongStream seeds = LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, SEEDS));
+        LongStream seeds =
+                LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, SEEDS));
 
         assertThat(seeds.anyMatch(seed -> code.runTrash(seed).isPresent())).isTrue();
     }

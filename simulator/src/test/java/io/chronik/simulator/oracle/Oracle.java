@@ -65,7 +65,8 @@ public final class Oracle {
 
         DurableLog on(int node) {
             DurableLog known = disks.get(node);
-            if (known != null && known.isAt(cluster.node(node).disk(), cluster.node(node).directory(index))) return known;
+            if (known != null
+                    && known.isAt(cluster.node(node).disk(), cluster.node(node).directory(index))) return known;
             DurableLog log =
                     new DurableLog(cluster.node(node).disk(), cluster.node(node).directory(index));
             disks.put(node, log);

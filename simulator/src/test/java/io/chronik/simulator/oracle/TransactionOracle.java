@@ -82,7 +82,8 @@ final class TransactionOracle {
         long inheritedEnd;
 
         /// A restored topic's log is opened again by the same process.
-        @Nullable Partition opened;
+        @Nullable
+        Partition opened;
 
         void onLog(Partition partition, LogView log) {
             if (!partition.equals(opened) || log.endOffset() < logEnd) inheritedEnd = log.endOffset();

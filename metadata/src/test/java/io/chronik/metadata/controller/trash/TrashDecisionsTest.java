@@ -71,7 +71,8 @@ class TrashDecisionsTest {
         return decision.reply().responses().iterator().next();
     }
 
-    private Restored restore(String name, Map<String, String> configs, boolean force, Map<Integer, Set<Integer>> missing, long nowMs) {
+    private Restored restore(
+            String name, Map<String, String> configs, boolean force, Map<Integer, Set<Integer>> missing, long nowMs) {
         var request = new RestoreDecision.Request(ORDERS, name, NEW_ID, configs, force, missing, nowMs);
         Decision<Restored> decision = RestoreDecision.decide(request, image, SETTINGS, CATALOG);
         image = applied(image, decision);
@@ -161,7 +162,8 @@ class TrashDecisionsTest {
 
     @Test
     void aReassignmentContinues() {
-        PartitionImage moving = new PartitionImage(List.of(4, 1, 2), List.of(4), List.of(2), List.of(1, 2), 2, 7, 10, -1);
+        PartitionImage moving =
+                new PartitionImage(List.of(4, 1, 2), List.of(4), List.of(2), List.of(1, 2), 2, 7, 10, -1);
         image = image.apply(new Command.AssignPartition(ORDERS, 0, moving));
         delete("orders", DELETED_MS);
 
@@ -180,17 +182,23 @@ class TrashDecisionsTest {
                 .hasMessageContaining("-c retention.ms=-1");
         assertThatThrownBy(() -> restore("orders", Map.of("retention.ms", "soon"), false, Map.of(), laterMs))
                 .isInstanceOf(InvalidConfigurationException.class);
-        assertThat(restore("orders", Map.of("retention.ms", "-1"), false, Map.of(), laterMs).warnings()).isEmpty();
+        assertThat(restore("orders", Map.of("retention.ms", "-1"), false, Map.of(), laterMs)
+                        .warnings())
+                .isEmpty();
         assertThat(image.configOf(CONFIGS)).containsEntry("retention.ms", "-1");
     }
 
     @Test
     void aMirrorComesBackAsAnOrdinaryTopic() {
-        image = image.apply(SampleLinks.all().getFirst()).apply(new LinkCommand.SetMirror(
-                new Mirror(ORDERS, "orders", "old", Uuid.ZERO_UUID, new MirrorState.Paused())));
+        image = image.apply(SampleLinks.all().getFirst())
+                .apply(new LinkCommand.SetMirror(
+                        new Mirror(ORDERS, "orders", "old", Uuid.ZERO_UUID, new MirrorState.Paused())));
         delete("orders", DELETED_MS);
 
-        assertThat(restore("orders", false).warnings()).singleElement().asString().contains("mirror of link old");
+        assertThat(restore("orders", false).warnings())
+                .singleElement()
+                .asString()
+                .contains("mirror of link old");
         assertThat(image.links().mirror(ORDERS)).isEmpty();
     }
 
@@ -209,12 +217,19 @@ class TrashDecisionsTest {
     void beforeTheUpgradeIsFinalizedNothingNewIsWritten() {
         image = withTopic(nodes(1), "orders", 1, 1);
         var guarded = Images.topic("guarded", 1, 1);
-        guarded.configs().add(new CreatableTopicConfig().setName(TrashSettings.PROTECTION).setValue("true"));
+        guarded.configs()
+                .add(new CreatableTopicConfig()
+                        .setName(TrashSettings.PROTECTION)
+                        .setValue("true"));
 
         delete("orders", DELETED_MS);
 
         assertThat(image.trash()).isEqualTo(TrashImage.EMPTY);
-        assertThat(Images.createTopics(image, guarded).reply().topics().find("guarded").errorMessage())
+        assertThat(Images.createTopics(image, guarded)
+                        .reply()
+                        .topics()
+                        .find("guarded")
+                        .errorMessage())
                 .contains("chronik cluster upgrade finalize");
     }
 
@@ -224,7 +239,8 @@ class TrashDecisionsTest {
         delete("orders", DELETED_MS);
         delete("later", DELETED_MS + HOUR_MS);
 
-        TrashPurges.Due due = TrashPurges.due(image, SETTINGS, CATALOG, DELETED_MS + 24 * HOUR_MS).reply();
+        TrashPurges.Due due = TrashPurges.due(image, SETTINGS, CATALOG, DELETED_MS + 24 * HOUR_MS)
+                .reply();
         set(ClusterImage.ALL_NODES, TrashSettings.RETENTION_MS, "0");
         image = applied(image, TrashPurges.due(image, SETTINGS, CATALOG, DELETED_MS));
         delete("last", DELETED_MS);
@@ -279,7 +295,8 @@ class TrashDecisionsTest {
 
         assertThat(MissedMarkers.toRecord(open, image.trash())).isEmpty();
         List<TopicDeletion> history = image.trash().deletionsOf(NEW_ID);
-        assertThat(MissedMarkers.interruptedBy(history, 7).orElseThrow().outcomes()).containsEntry(7L, outcome);
+        assertThat(MissedMarkers.interruptedBy(history, 7).orElseThrow().outcomes())
+                .containsEntry(7L, outcome);
         assertThat(MissedMarkers.interruptedBy(history, 8)).isEmpty();
     }
 }
