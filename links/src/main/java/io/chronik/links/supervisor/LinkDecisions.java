@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /// Commits what a supervisor decides, and writes it to the audit log under the link's name.
@@ -33,6 +33,7 @@ record LinkDecisions(ClusterContext cluster, Link link) {
     ///
     /// @throws CancellationException if the link has changed meanwhile, or this node is no longer the controller
     <R> R decide(Function<Context, Decision<R>> decider) {
+        if (Thread.currentThread().isInterrupted()) throw new CancellationException();
         var decided = ControllerDecision.<Optional<Decision<R>>>here(cluster.metadata(), context -> {
             if (!context.newest().links().link(link.name()).equals(Optional.of(link)))
                 return Decision.none(Optional.empty());
@@ -44,7 +45,7 @@ record LinkDecisions(ClusterContext cluster, Link link) {
             decision.commands().stream().flatMap(LinkDecisions::changes).forEach(this::audit);
             return decision.reply();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof ApiException) throw new CancellationException();
+            if (e.getCause() instanceof RetriableException) throw new CancellationException();
             throw new IllegalStateException(Objects.requireNonNullElse(e.getCause(), e));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -98,8 +98,12 @@ final class LinkSupervisor implements AutoCloseable {
         } catch (SourceProblem problem) {
             // The client remembers a failed authentication. After a timeout it knows brokers that are worth keeping.
             if (problem.kind() != SourceProblem.Kind.TIMEOUT) disconnect();
-            if (link.state() == Link.State.PROMOTED) pauseMs = intervalMs * MAX_PAUSE_INTERVALS;
-            else problems.setTexts(Job.SOURCE, List.of(problem.text()));
+            if (link.state() == Link.State.PROMOTED) {
+                pauseMs = intervalMs * MAX_PAUSE_INTERVALS;
+                problems.clear(Job.TOPICS, Job.CONFIGS, Job.GROUPS, Job.ACLS, Job.QUOTAS);
+            } else {
+                problems.setTexts(Job.SOURCE, List.of(problem.text()));
+            }
         }
         nextRound = Countdown.ofMs(pauseMs);
         publishProblems(decisions);

@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -79,8 +81,11 @@ final class PromotionCompleter {
         boolean responds = probed.byTopicId().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(row -> row.sourceEndOffset() != PartitionProgress.UNKNOWN);
-        if (responds) copyWhatIsLeft(source, decisions, mirrors, settled);
-        complete(decisions, mirrors, mirror -> cutovers(settled.of(mirror), probed.of(mirror)));
+        List<Mirror> replaced = responds ? copyWhatIsLeft(source, decisions, mirrors, settled) : List.of();
+        complete(
+                decisions,
+                mirrors,
+                mirror -> cutovers(settled.of(mirror), replaced.contains(mirror) ? List.of() : probed.of(mirror)));
     }
 
     private List<Problem> obstacles(
@@ -103,15 +108,15 @@ final class PromotionCompleter {
         return List.of();
     }
 
-    private void copyWhatIsLeft(
+    /// Returns the mirrors whose source topic turns out to be another one, so that its offsets say nothing about them.
+    private List<Mirror> copyWhatIsLeft(
             Supplier<SourceConnection> connection, LinkDecisions decisions, List<Mirror> mirrors, Rows settled) {
+        List<Mirror> same = new ArrayList<>(mirrors);
         try {
             SourceConnection source = connection.get();
             source.cancelWhen(Countdown.ofMs(FORCED_READ_MS)::isOver);
             Map<String, SourceTopic> topics = SourceFollower.readTopics(source, decisions);
-            List<Mirror> same = mirrors.stream()
-                    .filter(mirror -> SourceFollower.isSameTopic(mirror, topics))
-                    .toList();
+            same.removeIf(mirror -> !SourceFollower.isSameTopic(mirror, topics));
             if (decisions.link().synced().contains(Link.Synced.GROUPS))
                 problems.set(Job.GROUPS, groups.copy(source, SourceFollower.ends(same, settled)));
             follower.followSettings(source, decisions, topics);
@@ -119,6 +124,7 @@ final class PromotionCompleter {
             problems.setTexts(
                     Job.GROUPS, List.of("Group offsets may not have been copied a last time before the promotion."));
         }
+        return mirrors.stream().filter(Predicate.not(Set.copyOf(same)::contains)).toList();
     }
 
     private Rows awaitSettled(List<Mirror> mirrors) {
@@ -138,8 +144,10 @@ final class PromotionCompleter {
 
     private static List<Cutover> cutovers(List<PartitionProgress> settled, List<PartitionProgress> probed) {
         List<Cutover> cutovers = new ArrayList<>();
-        for (int i = 0; i < Math.min(settled.size(), probed.size()); i++)
-            cutovers.add(PromotionCheck.cutover(settled.get(i), probed.get(i).sourceEndOffset()));
+        for (int i = 0; i < settled.size(); i++) {
+            long sourceEnd = i < probed.size() ? probed.get(i).sourceEndOffset() : Cutover.UNKNOWN;
+            cutovers.add(PromotionCheck.cutover(settled.get(i), sourceEnd));
+        }
         return cutovers;
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.links.supervisor;
 
 import io.chronik.links.survey.SourceConnection;
+import io.chronik.links.survey.SourceProblem;
 import io.chronik.links.survey.SourceTopics;
 import io.chronik.metadata.controller.links.Names;
 import io.chronik.metadata.controller.links.SourceTopic;
@@ -12,29 +13,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /// Finds the records that the source has received for promoted topics, which means that a producer was left behind.
 final class SourceGrowth {
     private SourceGrowth() {}
 
-    /// Blocks. `topics` must have the source topic of each of `mirrors`.
-    static List<Problem> sincePromotion(
+    /// Blocks. `topics` must have the source topic of each of `mirrors`. Empty if a leader at the source is
+    /// unavailable, which is no reason to stop following the rest.
+    static Optional<List<Problem>> sincePromotion(
             SourceConnection source, List<Mirror> mirrors, Map<String, SourceTopic> topics) {
         List<SourceTopic> promoted = mirrors.stream()
                 .filter(mirror -> !mirror.isReadOnly())
                 .map(mirror -> Objects.requireNonNull(topics.get(mirror.topic())))
                 .toList();
-        Map<TopicPartition, Long> ends = new SourceTopics(source).endOffsets(promoted);
+        try {
+            return Optional.of(problems(mirrors, new SourceTopics(source).endOffsets(promoted)));
+        } catch (SourceProblem _) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<Problem> problems(List<Mirror> mirrors, Map<TopicPartition, Long> ends) {
         List<Problem> problems = new ArrayList<>();
         for (Mirror mirror : mirrors) {
             if (!(mirror.state() instanceof MirrorState.Promoted state)) continue;
             List<String> grown = grown(mirror.topic(), state.partitions(), ends);
             if (grown.isEmpty()) continue;
+            boolean wasCompared = state.partitions().stream().allMatch(cutover -> cutover.lostRecords() >= 0);
             problems.add(new Problem(
                     mirror.topic(),
-                    "The source has grown since the promotion, and these records are not in this cluster: "
-                            + Names.some(grown) + ". Move the remaining producers here."));
+                    "The source has grown since " + (wasCompared ? "the promotion" : "it last responded")
+                            + ", and these records are not in this cluster: " + Names.some(grown)
+                            + ". Move the remaining producers here."));
         }
         return problems;
     }

@@ -37,12 +37,15 @@ public final class LinkPlanner {
     private final SourceConnection source;
     private final ClusterImage image;
     private final ControllerSettings settings;
+    private final boolean enforcesAcls;
     private final List<LinkPlan.Topic> topics = new ArrayList<>();
     private final List<SkippedTopic> skipped = new ArrayList<>();
     /// The subjects of each note. A note that applies to many topics is shown once.
     private final Map<Note, List<String>> notes = new LinkedHashMap<>();
 
-    public LinkPlanner(Link link, SourceConnection source, ClusterImage image, ControllerSettings settings) {
+    public LinkPlanner(
+            Link link, SourceConnection source, ClusterImage image, ControllerSettings settings, boolean enforcesAcls) {
+        this.enforcesAcls = enforcesAcls;
         this.link = link;
         this.source = source;
         this.image = image.apply(new LinkCommand.SetLink(link));
@@ -141,6 +144,8 @@ public final class LinkPlanner {
     private int planAcls() {
         var acls = new SourceSecurity(source).acls().orElse(List.of());
         AclSync.follow(image, link.name(), acls, settings).reply().forEach(text -> note("acl", List.of(), text));
+        if (!acls.isEmpty() && !enforcesAcls)
+            note("acl", List.of(), "ACLs have no effect here until authorization is enabled: see chronik security.");
         return acls.size();
     }
 

@@ -4,12 +4,14 @@ import static io.chronik.links.node.LocalCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.AdminResults;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkSpec;
-import io.chronik.admin.link.LinkState;
 import io.chronik.admin.link.Promotion;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.server.Node;
 import io.chronik.server.controller.MetadataService;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,7 +63,7 @@ class LinkFailoverTest {
                 // Then
                 eventually(() -> assertThat(target.committed("group", "late")).isEqualTo(new OffsetAndMetadata(4)));
                 eventually(() -> assertThat(target.endOffset("late")).isEqualTo(5));
-                aPromotionThatWouldLoseRecordsIsTakenBack(source, target, links);
+                aPromotionThatWouldLoseRecordsIsTakenBack(source, target);
 
                 source.stop(source.nodes().getFirst());
                 Promotion forced = links.promote("dr", List.of("late"), true);
@@ -72,20 +75,23 @@ class LinkFailoverTest {
         }
     }
 
-    /// As if the node that began the promotion had died, and a producer had written in the meantime.
+    /// As if the node that began the promotion had died, and a producer had begun a transaction in the meantime.
     private static void aPromotionThatWouldLoseRecordsIsTakenBack(
-            LocalCluster source, LocalCluster target, LinkClient links) {
-        source.createTopic("behind", 1, Map.of());
-        eventually(() -> assertThat(target.endOffset("behind")).isZero());
-        links.pause("dr", List.of("behind"));
-        source.produce("behind", 1);
-        Uuid topicId = target.image().topic("behind").orElseThrow().id();
+            LocalCluster source, LocalCluster target) {
+        source.createTopic("open", 1, Map.of());
+        try (var producer = source.producer(Map.of("transactional.id", "open", "transaction.timeout.ms", 600_000))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            AdminResults.await(producer.send(new ProducerRecord<>("open", "value")));
+            eventually(() -> assertThat(target.endOffset("open")).isEqualTo(1));
+            Uuid topicId = target.image().topic("open").orElseThrow().id();
 
-        LinkChanges.DECISION.await(
-                metadata(target.nodes().getFirst()), new LinkChange.BeginPromotion(List.of(topicId), false));
+            Node receiver = target.nodes().getFirst();
+            LinkChanges.DECISION.await(metadata(receiver), new LinkChange.BeginPromotion(List.of(topicId), false));
 
-        eventually(() -> assertThat(target.endOffset("behind")).isEqualTo(1));
-        assertThat(links.list().getFirst().mirrors()).containsEntry("behind", LinkState.MIRRORING);
+            eventually(() -> assertThat(target.image().links().mirror(topicId).map(Mirror::state))
+                    .contains(new MirrorState.Mirroring()));
+        }
     }
 
     private static boolean isController(Node node) {

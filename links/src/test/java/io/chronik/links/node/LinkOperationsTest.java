@@ -198,7 +198,7 @@ class LinkOperationsTest {
         assertThat(promotion.promoted().getFirst().partitions())
                 .containsExactly(new Promotion.Partition(0, 2, Optional.of(2L), Optional.of(0L), Optional.of(0L), 0));
         assertThat(target.produce("promote-t", 1)).isEqualTo(2);
-        assertThat(target.links.promote("promote", List.of(), false)).isEqualTo(promotion);
+        assertThat(target.links.promote("promote", List.of(), false).promoted()).isEqualTo(promotion.promoted());
         source.produce("promote-t", 1);
         eventually(() -> assertThat(target.links.status("promote").link().problems())
                 .singleElement()

@@ -2,7 +2,6 @@ package io.chronik.metadata.controller.links;
 
 import static org.apache.kafka.common.config.ConfigResource.Type.TOPIC;
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
-import static org.apache.kafka.common.config.TopicConfig.RETENTION_MS_CONFIG;
 
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
@@ -24,6 +23,9 @@ public final class MirrorConfigs {
     public static final String UNREADABLE = "The topic's configs are not copied, because the link's user lacks the"
             + " permission DescribeConfigs on it. A new mirror keeps its records for ever instead.";
 
+    private static final Map<String, String> KEEP_EVERYTHING =
+            Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
+
     private final ConfigCatalog catalog;
     private final EffectiveConfig local;
     private final Map<String, String> localDefaults = new HashMap<>();
@@ -33,16 +35,18 @@ public final class MirrorConfigs {
         this.local = local;
     }
 
-    /// The mirror's own values of the configs that [follow][MirrorRules#isFollowed] the source. If those of the source
-    /// are unknown, it keeps its records for ever.
+    /// The mirror's own values of the configs that [follow][MirrorRules#isFollowed] the source. If it is unknown how
+    /// long the source keeps records, the mirror keeps them for ever.
     public SortedMap<String, String> followed(SourceTopic topic) {
         SortedMap<String, String> configs = new TreeMap<>();
-        if (topic.configs().isEmpty()) configs.put(RETENTION_MS_CONFIG, "-1");
+        boolean isRetentionKnown = !topic.configs().isEmpty();
         for (Config config : topic.configs()) {
-            if (!MirrorRules.isFollowed(config.name()) || whyNotCopied(config).isPresent()) continue;
-            if (config.origin() == Origin.TOPIC || !config.value().equals(localDefault(config.name())))
+            if (!MirrorRules.isFollowed(config.name())) continue;
+            if (whyNotCopied(config).isPresent()) isRetentionKnown &= !KEEP_EVERYTHING.containsKey(config.name());
+            else if (config.origin() == Origin.TOPIC || !config.value().equals(localDefault(config.name())))
                 configs.put(config.name(), config.value());
         }
+        if (!isRetentionKnown) configs.putAll(KEEP_EVERYTHING);
         return configs;
     }
 

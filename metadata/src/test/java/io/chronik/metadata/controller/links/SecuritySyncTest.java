@@ -1,0 +1,114 @@
+package io.chronik.metadata.controller.links;
+
+import static io.chronik.metadata.controller.links.LinkedCluster.NAME;
+import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
+import static org.apache.kafka.common.acl.AclPermissionType.DENY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.metadata.SecurityCommand;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Test;
+
+class SecuritySyncTest {
+    private static final String AUTHORIZER = "authorizer.class.name";
+    private static final AclBinding READER = acl(ResourceType.TOPIC, "orders", "ann", ALLOW);
+    private static final AclBinding LOCAL_ADMIN = onCluster("admin", ALLOW);
+    private static final ClientQuotaEntity ANN = new ClientQuotaEntity(Map.of("user", "ann"));
+    private static final String PRODUCE = "producer_byte_rate";
+    private static final String CONSUME = "consumer_byte_rate";
+
+    private LinkedCluster cluster = new LinkedCluster(1, Map.of(AUTHORIZER, "standard"));
+
+    @Test
+    void anAclThatExistedHereOutlivesItsRemovalAtTheSource() {
+        cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(LOCAL_ADMIN))));
+        follow(LOCAL_ADMIN, READER);
+
+        follow();
+
+        assertThat(cluster.image.security().acls()).containsExactly(LOCAL_ADMIN);
+    }
+
+    @Test
+    void clusterAclsThatDenyAnAdministratorAreNotCopied() {
+        cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(LOCAL_ADMIN))));
+
+        List<String> problems = follow(READER, onCluster("*", ALLOW), onCluster("admin", DENY));
+
+        assertThat(cluster.image.security().acls()).containsExactlyInAnyOrder(LOCAL_ADMIN, READER);
+        assertThat(problems).singleElement().asString().contains("User:admin");
+    }
+
+    @Test
+    void clusterAclsDoNotEndTheAccessOfEveryone() {
+        cluster = new LinkedCluster(1, Map.of(AUTHORIZER, "standard", "allow.everyone.if.no.acl.found", "true"));
+
+        assertThat(follow(READER, onCluster("broker", ALLOW))).hasSize(1);
+
+        assertThat(cluster.image.security().acls()).containsExactly(READER);
+    }
+
+    @Test
+    void noAclIsCopiedIfTheFirstWouldEnableAuthorization() {
+        cluster = new LinkedCluster(1, Map.of("chronik.security", "required"));
+
+        assertThat(follow(READER)).singleElement().asString().contains("super.users");
+
+        assertThat(cluster.image.security().acls()).isEmpty();
+    }
+
+    @Test
+    void theLastAdministratorsAclIsKept() {
+        AclBinding copiedAdmin = onCluster("boss", ALLOW);
+        follow(copiedAdmin, READER);
+
+        assertThat(follow()).hasSize(1);
+
+        assertThat(cluster.image.security().acls()).containsExactly(copiedAdmin);
+    }
+
+    @Test
+    void quotasFollowTheSourceUnlessTheyWereSetHere() {
+        // Given
+        followQuotas(Map.of(PRODUCE, 1e6, CONSUME, 2e6));
+        cluster.apply(List.of(new SecurityCommand.SetQuotas(ANN, new TreeMap<>(Map.of(CONSUME, 9e6)), List.of())));
+
+        // When, then
+        followQuotas(Map.of(PRODUCE, 3e6, CONSUME, 4e6));
+        assertThat(cluster.image.security().quotasOf(ANN)).isEqualTo(Map.of(PRODUCE, 3e6, CONSUME, 9e6));
+        assertThat(followQuotas(Map.of("unknown_rate", 1.0))).singleElement().asString().contains("unknown_rate");
+        assertThat(cluster.image.security().quotasOf(ANN)).isEqualTo(Map.of(CONSUME, 9e6));
+        assertThat(cluster.image.links().syncs()).isEmpty();
+    }
+
+    /// Also checks that a repetition changes nothing.
+    private List<String> follow(AclBinding... source) {
+        List<String> problems = cluster.apply(AclSync.follow(cluster.image, NAME, List.of(source), cluster.settings));
+        assertThat(AclSync.follow(cluster.image, NAME, List.of(source), cluster.settings).commands()).isEmpty();
+        return problems;
+    }
+
+    private List<String> followQuotas(Map<String, Double> ofAnn) {
+        return cluster.apply(QuotaSync.follow(cluster.image, NAME, Map.of(ANN, ofAnn), cluster.settings.memory()));
+    }
+
+    private static AclBinding onCluster(String user, AclPermissionType permission) {
+        return acl(ResourceType.CLUSTER, "kafka-cluster", user, permission);
+    }
+
+    private static AclBinding acl(ResourceType type, String name, String user, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry("User:" + user, "*", AclOperation.ALL, permission));
+    }
+}
