@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("node")
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
-            " ((?:io\\.chronik\\.(?:groups|transactions|console|registry|schemas)|org\\.apache\\.avro|com\\.squareup"
+            " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas)|org\\.apache\\.avro|com\\.squareup"
                     + "|com\\.google\\.protobuf|com\\.networknt|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 
     @Test
@@ -41,6 +41,7 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.api.GroupAuthorization",
                             "io.chronik.groups.api.OffsetAuthorization",
                             "io.chronik.groups.api.GroupChanges",
+                            "io.chronik.links.LinksFeature",
                             "io.chronik.registry.RegistryFeature",
                             "io.chronik.registry.validation.SchemaValidation",
                             "io.chronik.transactions.TransactionsFeature",

@@ -48,7 +48,13 @@ record LinkCreation(ClusterContext cluster) {
     private LinkPlan plan(Link link, SourceConfig config) {
         try (SourceConnection source = new SourceConnection(config, link.name())) {
             source.cancelWhen(Countdown.ofMs(PLAN_MS)::isOver);
-            return new LinkPlanner(link, source, cluster.metadata().image(), settings(), cluster.security().isAuthorizationEnabled()).plan();
+            return new LinkPlanner(
+                            link,
+                            source,
+                            cluster.metadata().image(),
+                            settings(),
+                            cluster.security().isAuthorizationEnabled())
+                    .plan();
         } catch (CancellationException _) {
             throw new InvalidConfigurationException("The source " + config.bootstrapServers() + " could not be read"
                     + " within " + PLAN_MS / 1000 + " s. Check that all of its brokers run, and can be reached at their"

@@ -1,5 +1,7 @@
 package io.chronik.links.supervisor;
 
+import io.chronik.links.supervisor.OffsetCopy.Agreement;
+import io.chronik.links.supervisor.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
 import io.chronik.metadata.controller.links.Names;
@@ -9,6 +11,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -16,8 +19,8 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/// Copies the committed offsets of the source's groups for a link's partitions. A group that has ever had a member
-/// here is left alone, and [OffsetCopy] decides for the others. One thread uses it.
+/// Copies the committed offsets of the source's groups for a link's partitions. [OffsetCopy] decides for each.
+/// One thread uses it.
 final class GroupOffsetSync {
     /// Where the source's records end in a partition here.
     record End(long offset, boolean isPromoted) {}
@@ -25,7 +28,7 @@ final class GroupOffsetSync {
     private record GroupPartition(String group, TopicPartition partition) {}
 
     private final LocalGroups local;
-    private final Map<GroupPartition, Long> lastSynced = new HashMap<>();
+    private final Map<GroupPartition, Agreement> agreements = new HashMap<>();
 
     GroupOffsetSync(LocalGroups local) {
         this.local = local;
@@ -44,7 +47,7 @@ final class GroupOffsetSync {
         List<String> denied =
                 groups.stream().filter(group -> !offsets.containsKey(group)).toList();
         if (!denied.isEmpty()) problems.add(ofGroups(denied, SourceGroups.UNREADABLE));
-        lastSynced.keySet().removeIf(known -> !offsets.containsKey(known.group()));
+        agreements.keySet().removeIf(known -> !offsets.containsKey(known.group()));
         SortedSet<String> behind = commit(clamped(offsets, ends), ends);
         if (!behind.isEmpty()) {
             problems.add(ofGroups(
@@ -88,31 +91,31 @@ final class GroupOffsetSync {
             Map<String, Map<TopicPartition, OffsetAndMetadata>> targets, Map<TopicPartition, End> ends) {
         SortedSet<String> behind = new TreeSet<>();
         if (targets.isEmpty()) return behind;
-        Set<String> active = local.everActive();
+        Map<String, Usage> usage = local.usage();
         var present = local.offsets(targets.keySet());
         Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new HashMap<>();
+        Map<GroupPartition, Agreement> committing = new HashMap<>();
         targets.forEach((group, ofGroup) -> ofGroup.forEach((partition, target) -> {
             GroupPartition key = new GroupPartition(group, partition);
             OffsetAndMetadata here = present.getOrDefault(group, Map.of()).get(partition);
-            boolean isPromoted = ends.getOrDefault(partition, new End(0, true)).isPromoted();
-            OffsetCopy action = active.contains(group)
-                    ? OffsetCopy.KEEP
-                    : OffsetCopy.decide(target.offset(), here, lastSynced.get(key), isPromoted);
-            switch (action) {
+            Agreement next = new Agreement(target.offset(), usage.getOrDefault(group, Usage.NEVER));
+            boolean isPromoted = Objects.requireNonNull(ends.get(partition)).isPromoted();
+            if (next.usage() == Usage.NOW) agreements.remove(key);
+            switch (OffsetCopy.decide(target.offset(), here, agreements.get(key), next.usage(), isPromoted)) {
                 case COMMIT -> {
-                    // Forgotten until the commit has succeeded, because one that fails may still take effect.
-                    lastSynced.remove(key);
                     commits.computeIfAbsent(group, _ -> new HashMap<>()).put(partition, target);
+                    committing.put(key, next);
                 }
-                case IN_SYNC -> lastSynced.put(key, target.offset());
+                case IN_SYNC -> agreements.put(key, next);
                 case KEEP -> {
                     if (!isPromoted && (here == null ? 0 : here.offset()) < target.offset()) behind.add(group);
                 }
             }
         }));
+        // Forgotten until the commit has succeeded, because one that fails may still take effect.
+        agreements.keySet().removeAll(committing.keySet());
         local.commit(commits);
-        commits.forEach((group, ofGroup) -> ofGroup.forEach(
-                (partition, target) -> lastSynced.put(new GroupPartition(group, partition), target.offset())));
+        agreements.putAll(committing);
         return behind;
     }
 

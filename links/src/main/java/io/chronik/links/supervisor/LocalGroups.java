@@ -2,6 +2,7 @@ package io.chronik.links.supervisor;
 
 import io.chronik.admin.AdminResults;
 import io.chronik.admin.Failure;
+import io.chronik.links.supervisor.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceGroups;
 import io.chronik.server.impersonation.Impersonation;
 import io.chronik.server.impersonation.InternalClient;
@@ -9,12 +10,12 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +30,16 @@ final class LocalGroups implements AutoCloseable {
         this.client = client;
     }
 
-    /// The groups that have members or have ever had one. Such a group keeps its protocol when it becomes empty,
-    /// whereas one that only got offsets has none.
-    Set<String> everActive() {
-        return AdminResults.await(admin().listGroups().all()).stream()
-                .filter(group -> !group.isSimpleConsumerGroup())
-                .map(GroupListing::groupId)
-                .collect(Collectors.toSet());
+    /// A group that has had a member keeps its protocol when it becomes empty, whereas one that only got offsets has
+    /// none. So no record of earlier use is needed.
+    Map<String, Usage> usage() {
+        Map<String, Usage> usage = new HashMap<>();
+        for (GroupListing group : AdminResults.await(admin().listGroups().all())) {
+            boolean isEmpty = group.groupState().equals(Optional.of(GroupState.EMPTY));
+            usage.put(
+                    group.groupId(), group.isSimpleConsumerGroup() ? Usage.NEVER : isEmpty ? Usage.EARLIER : Usage.NOW);
+        }
+        return usage;
     }
 
     Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets(Collection<String> groups) {

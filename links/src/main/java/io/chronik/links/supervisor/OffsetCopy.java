@@ -8,20 +8,34 @@ enum OffsetCopy {
     COMMIT,
     /// Both sides agree, so the offset here may be replaced when the source's changes.
     IN_SYNC,
-    /// Someone may have committed the offset here.
+    /// The offset here may be this cluster's own.
     KEEP;
+
+    /// How a group has been used in this cluster.
+    enum Usage {
+        NEVER,
+        /// It has had members, and has none now. It gets only offsets that it lacks, as it does after a fail-back.
+        EARLIER,
+        NOW
+    }
+
+    /// An offset at which both sides agreed, and the group's usage at that time.
+    record Agreement(long offset, Usage usage) {}
 
     /// @param target the source's offset, but not beyond the end of what is mirrored
     /// @param local the offset here, if there is one
-    /// @param lastSynced the offset at which both sides last agreed; null after a failover
+    /// @param last null after a failover of the controller
     /// @param isPromoted whether applications are expected to use the topic here
     static OffsetCopy decide(
-            long target, @Nullable OffsetAndMetadata local, @Nullable Long lastSynced, boolean isPromoted) {
+            long target, @Nullable OffsetAndMetadata local, @Nullable Agreement last, Usage usage, boolean isPromoted) {
+        if (usage == Usage.NOW) return KEEP;
         if (local == null) return isPromoted ? KEEP : COMMIT;
         // Consumers commit with a leader epoch, and a link never does.
         if (local.leaderEpoch().isPresent()) return KEEP;
+        boolean isUntouched = new Agreement(local.offset(), usage).equals(last);
+        if (usage == Usage.EARLIER && !isUntouched) return KEEP;
         if (local.offset() == target) return IN_SYNC;
-        if (lastSynced != null) return local.offset() == lastSynced ? COMMIT : KEEP;
+        if (last != null) return isUntouched ? COMMIT : KEEP;
         return !isPromoted && target > local.offset() ? COMMIT : KEEP;
     }
 }

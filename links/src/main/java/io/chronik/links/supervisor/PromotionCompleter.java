@@ -124,7 +124,9 @@ final class PromotionCompleter {
             problems.setTexts(
                     Job.GROUPS, List.of("Group offsets may not have been copied a last time before the promotion."));
         }
-        return mirrors.stream().filter(Predicate.not(Set.copyOf(same)::contains)).toList();
+        return mirrors.stream()
+                .filter(Predicate.not(Set.copyOf(same)::contains))
+                .toList();
     }
 
     private Rows awaitSettled(List<Mirror> mirrors) {

@@ -76,7 +76,8 @@ final class SourceFollower {
             return groups.copy(source, ends(followed, rows));
         });
         if (full && isActive) followSecurity(source, decisions);
-        if (full) SourceGrowth.sincePromotion(source, mirrors, topics).ifPresent(grown -> problems.set(Job.GROWTH, grown));
+        if (full)
+            SourceGrowth.sincePromotion(source, mirrors, topics).ifPresent(grown -> problems.set(Job.GROWTH, grown));
     }
 
     /// What a promotion copies a last time, besides group offsets.

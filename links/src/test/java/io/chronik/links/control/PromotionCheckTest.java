@@ -55,6 +55,7 @@ class PromotionCheckTest {
     }
 
     private static PartitionProgress row(long committed, long logEnd, long sourceEnd, int transactions) {
-        return new PartitionProgress(ID, 0, 1, State.STOPPED, committed, logEnd, sourceEnd, 0, 0, transactions, false, "");
+        return new PartitionProgress(
+                ID, 0, 1, State.STOPPED, committed, logEnd, sourceEnd, 0, 0, transactions, false, "");
     }
 }

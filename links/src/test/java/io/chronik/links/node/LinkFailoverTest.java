@@ -76,8 +76,7 @@ class LinkFailoverTest {
     }
 
     /// As if the node that began the promotion had died, and a producer had begun a transaction in the meantime.
-    private static void aPromotionThatWouldLoseRecordsIsTakenBack(
-            LocalCluster source, LocalCluster target) {
+    private static void aPromotionThatWouldLoseRecordsIsTakenBack(LocalCluster source, LocalCluster target) {
         source.createTopic("open", 1, Map.of());
         try (var producer = source.producer(Map.of("transactional.id", "open", "transaction.timeout.ms", 600_000))) {
             producer.initTransactions();

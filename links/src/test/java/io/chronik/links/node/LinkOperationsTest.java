@@ -13,7 +13,9 @@ import io.chronik.admin.link.LinkStatus;
 import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.SkippedTopic;
 import io.chronik.admin.link.Synced;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +55,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class LinkOperationsTest {
     private LocalCluster source;
     private LocalCluster target;
+    private Path directory;
 
     @BeforeAll
     void start(@TempDir Path directory) {
+        this.directory = directory;
         source = new LocalCluster(
                 directory.resolve("source"),
                 1,
@@ -150,6 +154,14 @@ class LinkOperationsTest {
                 .asString()
                 .contains("Group moving", "has been used here"));
         assertThat(target.committed("moving", "groups-t")).isEqualTo(new OffsetAndMetadata(4, "note"));
+
+        // When the mirror is copied anew, as in a fail-back, the group has no offset here that could be overwritten
+        target.links.pause("groups", List.of());
+        deleteTopic(target, "groups-t");
+        target.links.resume("groups", List.of());
+
+        // Then
+        eventually(() -> assertThat(target.committed("moving", "groups-t")).isEqualTo(new OffsetAndMetadata(9)));
     }
 
     @Test
@@ -278,9 +290,19 @@ class LinkOperationsTest {
     }
 
     @Test
-    void managingLinksNeedsAlterOnTheCluster(@TempDir Path directory) {
+    void onlyItsOwnerCanReadTheMetadataOfALink() {
+        target.links.create("private", spec("private"));
+
+        eventually(() -> assertThat(Files.getPosixFilePermissions(directory.resolve("target/node-0/metadata/__cluster_metadata-0")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    @Test
+    void managingLinksNeedsAlterOnTheCluster() {
         try (LocalCluster secured = new LocalCluster(
-                directory, 1, "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer")) {
+                directory.resolve("secured"),
+                1,
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer")) {
             assertThatThrownBy(() -> secured.links.dryRun("denied", spec("denied")))
                     .hasMessageContaining("ALTER CLUSTER");
             assertThatThrownBy(secured.links::list).hasMessageContaining("DESCRIBE CLUSTER");

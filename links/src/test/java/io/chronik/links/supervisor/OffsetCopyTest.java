@@ -2,39 +2,58 @@ package io.chronik.links.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.links.supervisor.OffsetCopy.Agreement;
+import io.chronik.links.supervisor.OffsetCopy.Usage;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OffsetCopyTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
-            # case,                                     target, local, epoch, lastSynced, promoted, expected
-            a new group,                                5,       ,      ,      ,          false,    COMMIT
-            the source moves on,                        9,      5,      ,     5,          false,    COMMIT
-            the source is reset,                        2,      5,      ,     5,          false,    COMMIT
-            a newer commit here,                        6,      8,      ,     5,          false,    KEEP
-            a reset here,                               9,      1,      ,     5,          false,    KEEP
-            a consumer without a group has committed,   9,      5,     0,     5,          false,    KEEP
-            forwards after a failover,                  9,      5,      ,      ,          false,    COMMIT
-            never backwards after a failover,           2,      5,      ,      ,          false,    KEEP
-            agreement is noticed after a failover,      5,      5,      ,      ,          false,    IN_SYNC
-            a consumer drains the source late,          9,      5,      ,     5,          true,     COMMIT
-            a group was deleted after the promotion,    9,       ,      ,     5,          true,     KEEP
-            an offset of unknown origin when promoted,  9,      5,      ,      ,          true,     KEEP
+            # case,                                    target, local, agreed, usage,   promoted, expected
+            a new group,                               5,       ,      ,      NEVER,   false,    COMMIT
+            the source moves on,                       9,      5,     5,      NEVER,   false,    COMMIT
+            the source is reset,                       2,      5,     5,      NEVER,   false,    COMMIT
+            a newer commit here,                       6,      8,     5,      NEVER,   false,    KEEP
+            a reset here,                              9,      1,     5,      NEVER,   false,    KEEP
+            forwards after a failover,                 9,      5,      ,      NEVER,   false,    COMMIT
+            never backwards after a failover,          2,      5,      ,      NEVER,   false,    KEEP
+            agreement is noticed after a failover,     5,      5,      ,      NEVER,   false,    IN_SYNC
+            a consumer drains the source late,         9,      5,     5,      NEVER,   true,     COMMIT
+            a group was deleted after the promotion,   9,       ,     5,      NEVER,   true,     KEEP
+            an offset of unknown origin when promoted, 9,      5,      ,      NEVER,   true,     KEEP
+            a group with members,                      9,       ,      ,      NOW,     false,    KEEP
+            a group that has moved,                    9,      5,      ,      EARLIER, false,    KEEP
+            a fail-back begins,                        5,       ,      ,      EARLIER, false,    COMMIT
+            a fail-back continues,                     9,      5,     5,      EARLIER, false,    COMMIT
             """)
     void anOffsetIsReplacedOnlyIfItCameFromTheSource(
             String name,
             long target,
             @Nullable Long local,
-            @Nullable Integer epoch,
-            @Nullable Long lastSynced,
+            @Nullable Long agreed,
+            Usage usage,
             boolean promoted,
             OffsetCopy expected) {
-        OffsetAndMetadata here = local == null ? null : new OffsetAndMetadata(local, Optional.ofNullable(epoch), "");
+        OffsetAndMetadata here = local == null ? null : new OffsetAndMetadata(local);
+        Agreement last = agreed == null ? null : new Agreement(agreed, usage);
 
-        assertThat(OffsetCopy.decide(target, here, lastSynced, promoted)).as(name).isEqualTo(expected);
+        assertThat(OffsetCopy.decide(target, here, last, usage, promoted))
+                .as(name)
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aGroupThatHasJoinedOrCommittedHereKeepsEvenAnUnchangedOffset() {
+        Agreement last = new Agreement(5, Usage.NEVER);
+        OffsetAndMetadata ofConsumer = new OffsetAndMetadata(5, Optional.of(0), "");
+
+        assertThat(OffsetCopy.decide(9, new OffsetAndMetadata(5), last, Usage.EARLIER, false))
+                .isEqualTo(OffsetCopy.KEEP);
+        assertThat(OffsetCopy.decide(9, ofConsumer, last, Usage.NEVER, false)).isEqualTo(OffsetCopy.KEEP);
     }
 }

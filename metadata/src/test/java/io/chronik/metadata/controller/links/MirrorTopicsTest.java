@@ -26,7 +26,10 @@ class MirrorTopicsTest {
             cluster.apply(List.of(command));
 
             // Then
-            cluster.image.topic("orders").ifPresent(topic -> assertThat(cluster.image.links().linkOf(topic.id())).contains(NAME));
+            cluster.image
+                    .topic("orders")
+                    .ifPresent(topic ->
+                            assertThat(cluster.image.links().linkOf(topic.id())).contains(NAME));
         }
         assertThat(cluster.image.topic("orders")).isPresent();
         assertThat(cluster.decideFollowing(topic("orders", 2, WEEK)).commands()).isEmpty();
@@ -62,12 +65,19 @@ class MirrorTopicsTest {
 
     @ParameterizedTest
     @CsvSource({"4, 2, 3, 2", "3, 3, 3, 3", "2, 2, 2, 1", "2, 3, 2, 2", "1, 2, 1, 1"})
-    void aSmallerClusterGetsFewerReplicasAndStaysAsAvailable(int nodes, String sourceMinIsr, int replicas, String minIsr) {
+    void aSmallerClusterGetsFewerReplicasAndStaysAsAvailable(
+            int nodes, String sourceMinIsr, int replicas, String minIsr) {
         LinkedCluster sized = new LinkedCluster(nodes, Map.of());
 
         sized.follow(topic("orders", 1, new Config("min.insync.replicas", sourceMinIsr, Origin.BROKER)));
 
-        assertThat(sized.image.topic("orders").orElseThrow().partitions().getFirst().replicas()).hasSize(replicas);
+        assertThat(sized.image
+                        .topic("orders")
+                        .orElseThrow()
+                        .partitions()
+                        .getFirst()
+                        .replicas())
+                .hasSize(replicas);
         assertThat(sized.configsOf("orders")).containsEntry("min.insync.replicas", minIsr);
     }
 
@@ -85,7 +95,9 @@ class MirrorTopicsTest {
     void aTopicThatCannotBeCreatedLeavesNoMarkAndStopsNoOther() {
         var problems = cluster.follow(topic("a.b", 1), topic("a_b", 1), topic("c", 1));
 
-        assertThat(problems).singleElement().satisfies(problem -> assertThat(problem.describe()).contains("a_b", "collides"));
+        assertThat(problems)
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.describe()).contains("a_b", "collides"));
         assertThat(cluster.image.links().mirrors()).hasSize(2);
     }
 

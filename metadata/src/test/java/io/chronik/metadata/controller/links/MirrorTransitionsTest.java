@@ -44,7 +44,8 @@ class MirrorTransitionsTest {
     @Test
     void onlyForcePromotesAFailedMirrorAndIsNotTakenBack() {
         cluster.apply(MirrorTransitions.fail(cluster.image, orders, "truncated"));
-        assertThat(MirrorTransitions.beginPromotion(cluster.image, orders, false)).isEmpty();
+        assertThat(MirrorTransitions.beginPromotion(cluster.image, orders, false))
+                .isEmpty();
 
         cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true));
         cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
@@ -57,7 +58,8 @@ class MirrorTransitionsTest {
         cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false));
         cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
 
-        assertThat(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), 0)).isEmpty();
+        assertThat(MirrorTransitions.completePromotion(cluster.image, orders, List.of(), 0))
+                .isEmpty();
     }
 
     @Test
@@ -69,7 +71,8 @@ class MirrorTransitionsTest {
 
     @Test
     void aRetriedCreationOrDeletionSucceeds() {
-        assertThat(LinkDefinitions.create(cluster.image, LINK, cluster.settings.memory())).isEmpty();
+        assertThat(LinkDefinitions.create(cluster.image, LINK, cluster.settings.memory()))
+                .isEmpty();
         assertThat(LinkDefinitions.delete(cluster.image, NAME, new Uuid(5, 5))).isEmpty();
     }
 

@@ -86,7 +86,10 @@ class SecuritySyncTest {
         // When, then
         followQuotas(Map.of(PRODUCE, 3e6, CONSUME, 4e6));
         assertThat(cluster.image.security().quotasOf(ANN)).isEqualTo(Map.of(PRODUCE, 3e6, CONSUME, 9e6));
-        assertThat(followQuotas(Map.of("unknown_rate", 1.0))).singleElement().asString().contains("unknown_rate");
+        assertThat(followQuotas(Map.of("unknown_rate", 1.0)))
+                .singleElement()
+                .asString()
+                .contains("unknown_rate");
         assertThat(cluster.image.security().quotasOf(ANN)).isEqualTo(Map.of(CONSUME, 9e6));
         assertThat(cluster.image.links().syncs()).isEmpty();
     }
@@ -94,7 +97,9 @@ class SecuritySyncTest {
     /// Also checks that a repetition changes nothing.
     private List<String> follow(AclBinding... source) {
         List<String> problems = cluster.apply(AclSync.follow(cluster.image, NAME, List.of(source), cluster.settings));
-        assertThat(AclSync.follow(cluster.image, NAME, List.of(source), cluster.settings).commands()).isEmpty();
+        assertThat(AclSync.follow(cluster.image, NAME, List.of(source), cluster.settings)
+                        .commands())
+                .isEmpty();
         return problems;
     }
 

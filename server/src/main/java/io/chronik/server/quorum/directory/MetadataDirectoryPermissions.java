@@ -1,5 +1,6 @@
 package io.chronik.server.quorum.directory;
 
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.server.quorum.ImageListener;
 import java.io.IOException;
@@ -9,8 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Restricts the metadata directory to its owner as soon as the cluster has a SCRAM user, because the stored
-/// credentials would allow an offline attack on passwords.
+/// Restricts the metadata directory to its owner as soon as the cluster has a SCRAM user or a link. SCRAM
+/// credentials would allow an offline attack on passwords, and a link's are in plain text.
 public final class MetadataDirectoryPermissions implements ImageListener {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataDirectoryPermissions.class);
 
@@ -23,7 +24,10 @@ public final class MetadataDirectoryPermissions implements ImageListener {
 
     @Override
     public void onImage(ImageDelta delta) {
-        if (closed || delta.after().security().credentials().isEmpty()) return;
+        ClusterImage image = delta.after();
+        if (closed
+                || (image.security().credentials().isEmpty()
+                        && image.links().links().isEmpty())) return;
         closed = true;
         try {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
@@ -34,7 +38,7 @@ public final class MetadataDirectoryPermissions implements ImageListener {
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", e.toString())
                     .log("failed to restrict the permissions of the metadata directory; other users of this"
-                            + " machine can read the SCRAM credentials");
+                            + " machine can read the stored credentials");
         }
     }
 }
