@@ -49,6 +49,7 @@ class UnusedFeaturesTest {
                             "io.chronik.transactions.api.TransactionChanges",
                             // The JVM loads, without linking them, the types that the lambdas of a feature return.
                             "io.chronik.groups.api.GroupApis",
+                            "io.chronik.links.service.NodeLinks",
                             "io.chronik.registry.service.NodeRegistry",
                             "io.chronik.registry.store.RegistryView",
                             "io.chronik.registry.validation.ValidationThreads",

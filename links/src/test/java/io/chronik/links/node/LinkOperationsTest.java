@@ -293,7 +293,8 @@ class LinkOperationsTest {
     void onlyItsOwnerCanReadTheMetadataOfALink() {
         target.links.create("private", spec("private"));
 
-        eventually(() -> assertThat(Files.getPosixFilePermissions(directory.resolve("target/node-0/metadata/__cluster_metadata-0")))
+        eventually(() -> assertThat(
+                        Files.getPosixFilePermissions(directory.resolve("target/node-0/metadata/__cluster_metadata-0")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------")));
     }
 
