@@ -1,6 +1,7 @@
 package io.chronik.simulator;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.log.LogStore;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.config.LogStoreOptions;
@@ -25,6 +26,7 @@ import io.chronik.server.net.ClientRequest;
 import io.chronik.server.partitions.PartitionRegistry;
 import io.chronik.server.quorum.AppliedImage;
 import io.chronik.server.quorum.NodeIdentity;
+import io.chronik.server.quorum.QuorumId;
 import io.chronik.server.replica.IsrProposals;
 import io.chronik.server.replica.ReplicationMeter;
 import io.chronik.server.trash.RestoredTransactions;
@@ -33,6 +35,7 @@ import io.chronik.server.wiring.ClusterMember;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.environment.VirtualSyncer;
+import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.oracle.SimulationFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InconsistentClusterIdException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 /// A machine with one disk, and the node process that runs on it, if any. The process is wired as in a real node.
 public final class SimulatedNode {
     private static final Path DATA = Path.of("/data");
-    private static final String CLUSTER_ID = "simulated";
+    static final QuorumId QUORUM = QuorumId.original("simulated");
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final LogStoreOptions LOG_DEFAULTS = LogStoreOptions.defaults();
     private static final int HEARTBEAT_MS = 60;
@@ -68,6 +72,8 @@ public final class SimulatedNode {
     private @Nullable RunningNode running;
     private int incarnation;
     private boolean lostDisk;
+    private QuorumId quorumId = QUORUM;
+    private boolean rejected;
     private int clientDropCount;
 
     /// How much of the metadata its disk has.
@@ -155,6 +161,36 @@ public final class SimulatedNode {
         lostDisk = true;
     }
 
+    /// While it is down: it gets the disk of `other`, whose `node.properties` names `quorum`.
+    void takeOver(SimulatedNode other, QuorumId quorum) {
+        disk = other.disk;
+        directoryId = other.directoryId;
+        quorumId = quorum;
+    }
+
+    /// Whether a recovered cluster has rejected it as a node from before the recovery.
+    boolean wasRejected() {
+        return rejected;
+    }
+
+    /// While it is down: its logs as a command opens them. Background work never runs.
+    LogStore offlineStore() {
+        LogStoreOptions options = LOG_DEFAULTS
+                .withJournalHalfBytes(cluster.faults().journal() ? 256 << 10 : 0)
+                .withTails(false);
+        SimulatedProcess command = new SimulatedProcess(new VirtualTime(), chance, () -> {});
+        SimulatedLogs.Background never = new SimulatedLogs.Background() {
+            @Override
+            public void execute(Runnable task) {}
+
+            @Override
+            public void after(long delayMs, Runnable task) {}
+        };
+        SimulatedLogs logs = SimulatedLogs.open(disk, DATA, options, never, chance.random()::nextLong);
+        return new SimulatedStore(
+                logs, new VirtualSyncer(command, chance, logs, cluster.faults()), directoryId, (_, _) -> {});
+    }
+
     /// How often it has closed the connections of all its clients.
     int clientDropCount() {
         return clientDropCount;
@@ -222,7 +258,7 @@ public final class SimulatedNode {
             this.metadata = new SimulatedMetadataLog(cluster, SimulatedNode.this, process, chance, image);
             this.controller = new ControllerService(
                     load.loadAware().on(process.quietLane()),
-                    new NodeIdentity(CLUSTER_ID, id, directoryId),
+                    new NodeIdentity(quorumId, id, directoryId),
                     metadata,
                     image,
                     cluster.controllerSettings(),
@@ -258,7 +294,7 @@ public final class SimulatedNode {
         private ClusterMember member(long recoveredIndex) {
             SessionSettings settings = new SessionSettings(
                     id,
-                    CLUSTER_ID,
+                    quorumId.toString(),
                     directoryId,
                     newUuid(),
                     List.of(new NodeImage.Endpoint("CONTROLLER", "PLAINTEXT", "node-" + id, 9093)),
@@ -271,7 +307,9 @@ public final class SimulatedNode {
                     new ClusterMember.Quorum(controller, image, metadata),
                     new ClusterMember.Environment(
                             peers, process.quietLane(), _ -> process.quietLane(), load.loadAware(), fatal -> {
-                                throw new SimulationFailure("node " + id + " can't go on: " + fatal);
+                                rejected = cluster.image().recovery().generation() > quorumId.generation()
+                                        && fatal instanceof InconsistentClusterIdException;
+                                if (!rejected) throw new SimulationFailure("node " + id + " can't go on: " + fatal);
                             }),
                     this);
         }

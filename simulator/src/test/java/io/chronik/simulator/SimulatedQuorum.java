@@ -2,6 +2,7 @@ package io.chronik.simulator;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.metadata.codec.ImageDigest;
 import io.chronik.simulator.environment.SeededRandom;
@@ -54,6 +55,7 @@ public final class SimulatedQuorum {
     private final Deque<Proposal> pending = new ArrayDeque<>();
     private @Nullable SimulatedMetadataLog leader;
     private int epoch;
+    private List<Integer> voterIds = List.of(1, 2, 3);
 
     /// Since when nobody leads who can; -1: somebody does.
     private long silentSinceUs = -1;
@@ -63,6 +65,15 @@ public final class SimulatedQuorum {
         this.cluster = cluster;
         this.chance = chance;
         commit(0, bootstrap.stream().map(CommandCodec::encode).toList());
+    }
+
+    /// Before [#begin]: the log is a snapshot of `image`, as a recovery from a lost majority leaves it.
+    void restartFrom(ClusterImage image, int voter) {
+        List<Command> snapshot = new ArrayList<>();
+        ImageSnapshot.write(image, snapshot::add);
+        log.set(0, new Entries(0, image.appliedIndex(), snapshot));
+        images.set(0, image);
+        voterIds = List.of(voter);
     }
 
     void begin() {
@@ -166,8 +177,8 @@ public final class SimulatedQuorum {
         return epoch;
     }
 
-    static boolean isVoter(int node) {
-        return node <= VOTERS;
+    private boolean isVoter(int node) {
+        return voterIds.contains(node);
     }
 
     /// Another disk is another voter: the controller takes it in after it has registered.
@@ -193,7 +204,7 @@ public final class SimulatedQuorum {
             if (!isVoter(other.id()) || !runs(other)) continue;
             if (other.id() == node || cluster.network().areConnected(node, other.id())) reached++;
         }
-        return reached > VOTERS / 2;
+        return reached > voterIds.size() / 2;
     }
 
     private static boolean runs(SimulatedNode node) {

@@ -4,16 +4,19 @@ import static io.chronik.it.cluster.ClusterProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.cluster.ClusterProcess;
+import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.TempDirs;
+import io.chronik.it.security.SecurityCommands;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +34,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Two of three disks are lost under load, and the cluster is recovered as docs/operations/disaster-recovery.md says.
 @Tag("cluster")
@@ -82,6 +86,64 @@ class LostMajorityTest {
         assertThat(page.runAsShown("chronik cluster health").out()).contains("degraded");
         emptyNodesGetTheReplicasAndVotes();
         page.assertEveryCommandCovered();
+    }
+
+    @Test
+    void emptyNodesThatWereStartedBeforeTheRecoveryJoinTheRecoveredCluster() {
+        // Given
+        cluster.start().awaitHealthy(3);
+        Produced produced = new Produced(cluster.createTopic("orders", 1, 3), 1).add(cluster, 10);
+        survivor.kill();
+        assertThat(RecoverCommandLine.run(List.of(survivor.dataDir()), "--yes").err())
+                .contains("No majority is lost");
+        for (int id : LOST) {
+            cluster.node(id).kill();
+            TempDirs.delete(cluster.node(id).dataDir());
+        }
+        for (int id : List.of(1, 2, 3)) {
+            var _ = cluster.node(id).launch();
+        }
+        await("the empty nodes in the dead cluster")
+                .until(() -> LOST.stream()
+                        .allMatch(id -> Files.exists(cluster.node(id).dataDir().resolve("node.properties"))));
+        survivor.kill();
+
+        // When
+        RecoverCommandLine.run(List.of(survivor.dataDir()), "--yes").expectSuccess();
+        cluster.start();
+
+        // Then
+        cluster.awaitHealthy(3);
+        produced.assertAllThere(cluster);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "it.nightly", matches = "true")
+    void twoOfFiveSecuredNodesAreRecoveredTogether() throws IOException {
+        try (ClusterProcess five = ClusterProcess.of(5, directory.resolve("five"))) {
+            // Given
+            five.start().awaitHealthy(5);
+            five.clientsUse(new SecurityCommands(directory.resolve("security"), five).secure());
+            String topic = five.createTopic("orders", 5, 4);
+            Produced produced = new Produced(topic, 5).add(five, 500);
+            List.of(1, 2, 3, 4).forEach(id -> five.node(id).kill());
+            List<Path> survivors = List.of(five.node(2).dataDir(), five.node(5).dataDir());
+            assertThat(RecoverCommandLine.run(survivors.subList(0, 1), "--yes").err())
+                    .contains("the cluster still runs: node 5");
+            five.node(5).kill();
+            assertThat(RecoverCommandLine.run(survivors).err()).contains("pass --yes");
+
+            // When
+            RecoverCommandLine.run(survivors, "--yes").expectSuccess();
+            five.start(List.of(2, 5));
+
+            // Then
+            five.awaitInSync(topic);
+            produced.add(five, 10).assertAllThere(five);
+            var _ = five.node(1).launch();
+            assertThat(five.node(1).awaitExit(ClusterProcess.SOON)).isEqualTo(1);
+            assertThat(five.node(1).tail()).contains("is fenced");
+        }
     }
 
     private void createTopics() {

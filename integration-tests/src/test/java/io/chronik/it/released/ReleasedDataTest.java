@@ -11,6 +11,7 @@ import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Pages;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
+import io.chronik.it.recovery.RecoverCommandLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Every data directory that a release has written opens with all its records, configs, committed offsets, users
 /// and ACLs, and accepts new writes. `released/RELEASE/NAME.tar.zst` has the directories, and `NAME.txt` what
@@ -84,6 +86,22 @@ class ReleasedDataTest {
                     .offset();
             assertThat(contents).anyMatch(line -> line.startsWith("partition orders-0 end=" + end + " "));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"22bbc0f/cluster-clean", "af6ff0d/cluster-clean"})
+    void oneOfThreeNodesOfAReleaseIsRecovered(String sample) throws IOException {
+        // Given
+        unpack(sample);
+
+        // When
+        RecoverCommandLine.run(List.of(directory.resolve("d3")), "--yes", "--skip-probe")
+                .expectSuccess();
+
+        // Then
+        add(NodeProcess.in(directory.resolve("node")).arguments("--node-id", "3"), "d3");
+        assertThat(ClusterContents.of(nodes.getFirst().start()))
+                .isEqualTo(Files.readAllLines(SAMPLES.resolve(sample + ".txt")));
     }
 
     @Test

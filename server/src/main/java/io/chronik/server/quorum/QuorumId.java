@@ -24,7 +24,8 @@ public record QuorumId(String clusterId, int generation, Uuid recoveryId) {
                 at < 0 ? new String[0] : text.substring(at + SEPARATOR.length()).split("-", 2);
         if (parts.length < 2 || !parts[0].matches("[1-9][0-9]{0,8}") || !parts[1].matches("[\\w-]{22}"))
             return original(text);
-        return new QuorumId(text.substring(0, at), Integer.parseInt(parts[0]), Uuid.fromString(parts[1]));
+        QuorumId parsed = new QuorumId(text.substring(0, at), Integer.parseInt(parts[0]), Uuid.fromString(parts[1]));
+        return parsed.toString().equals(text) ? parsed : original(text);
     }
 
     /// The id after the next recovery.

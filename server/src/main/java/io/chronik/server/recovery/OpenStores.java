@@ -4,7 +4,6 @@ import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.sync.DiskSyncer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +15,8 @@ final class OpenStores implements AutoCloseable {
         LogStoreOptions options = LogStoreOptions.defaults().withTails(false);
         try {
             for (SurvivorDirectory directory : directories) {
-                LogStore store = FileLogStore.open(disk, directory.path(), options, new NoSyncer());
+                // LogRepair syncs each log itself, and sees a failure there.
+                LogStore store = FileLogStore.open(disk, directory.path(), options, _ -> {});
                 logs.add(new SurvivorLogs(
                         directory.nodeId(), directory.identity().directoryId(), store, nowMs));
             }
@@ -33,14 +33,5 @@ final class OpenStores implements AutoCloseable {
     @Override
     public void close() {
         logs.forEach(survivor -> survivor.store().close());
-    }
-
-    /// [LogRepair] syncs each log itself, and sees a failure there.
-    private record NoSyncer() implements DiskSyncer.Listener {
-        @Override
-        public void onSyncFailed(Throwable cause) {}
-
-        @Override
-        public void onGroupCommit(int clients, long bytes, long durationNs) {}
     }
 }

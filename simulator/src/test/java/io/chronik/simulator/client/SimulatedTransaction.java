@@ -101,6 +101,11 @@ public final class SimulatedTransaction {
                 whole);
     }
 
+    /// A recovery from a lost majority has ended it in a partition.
+    public void onRecovered(boolean commits) {
+        settle(commits, "R4: the recovery decides so");
+    }
+
     private void settle(boolean commits, String why) {
         Oracle.check(!commits || commitAsked, "T1: %s is committed, and nobody asked for that: %s", this, why);
         Fate next = commits ? Fate.COMMITTED : Fate.ABORTED;

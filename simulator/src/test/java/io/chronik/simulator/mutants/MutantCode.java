@@ -64,7 +64,7 @@ final class MutantCode extends ClassLoader {
         return run("io.chronik.log.CrashSimulation", seed);
     }
 
-    private Optional<String> run(String simulation, long seed) {
+    Optional<String> run(String simulation, long seed) {
         try {
             Method run = loadClass(simulation).getDeclaredMethod("run", long.class);
             run.setAccessible(true);

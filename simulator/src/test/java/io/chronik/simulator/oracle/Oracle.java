@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class Oracle {
     private final Cluster cluster;
     private final TransactionOracle transactions;
+    private boolean inherited;
     private final Map<Integer, OfPartition> partitions = new TreeMap<>();
 
     private final class OfPartition {
@@ -81,6 +82,26 @@ public final class Oracle {
 
     private OfPartition of(int partition) {
         return partitions.computeIfAbsent(partition, OfPartition::new);
+    }
+
+    List<Batch> committed(int partition) {
+        return of(partition).committed.all();
+    }
+
+    long startOffset(int partition) {
+        return of(partition).startOffset;
+    }
+
+    /// The cluster of `former` was recovered with `log`, all of which counts as committed. The transaction checks end,
+    /// because they need a history without losses.
+    public void inherit(Oracle former, TopicIdPartition id, LogView log) {
+        OfPartition partition = of(cluster.topics().index(id));
+        former.committed(partition.index).stream()
+                .filter(batch -> batch.endOffset() <= log.startOffset())
+                .forEach(partition.committed::add);
+        read(log, log.startOffset(), log.endOffset()).forEach(partition.committed::add);
+        partition.startOffset = log.startOffset();
+        inherited = true;
     }
 
     // ---- After events ----
@@ -122,7 +143,7 @@ public final class Oracle {
     }
 
     private boolean hasTransactions() {
-        return cluster.topics().stateCount() > 0;
+        return cluster.topics().stateCount() > 0 && !inherited;
     }
 
     /// Who says where the log ends says no less than any leader before has.
@@ -279,7 +300,7 @@ public final class Oracle {
         }
         int promised = Math.min(
                 cluster.topics().minInSync(cluster.image(), partition.index),
-                state.replicas().size());
+                state.replicas().size() - state.adding().size());
         check(copies >= promised, "O4: %s %s with %d copies instead of %d", batch, why, copies, promised);
     }
 

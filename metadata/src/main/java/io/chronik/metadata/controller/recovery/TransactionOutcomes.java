@@ -47,7 +47,9 @@ public final class TransactionOutcomes {
         Known known = byProducerId.get(open.producerId());
         if (known == null || !known.state().commits()) return false;
         CoordinatorState state = known.state();
-        if (state.bumpsEpoch()) return state.producerEpoch() == open.producerEpoch() + 1;
+        // A replica that fell behind may end with a decision that was never committed. Its completion proves it.
+        boolean isDecided = known.inSync() || state.partitions().isEmpty();
+        if (state.bumpsEpoch()) return isDecided && state.producerEpoch() == open.producerEpoch() + 1;
         // Many transactions share this epoch. It is the same one only if neither log has missed anything.
         return state.producerEpoch() == open.producerEpoch()
                 && state.partitions().contains(partition.id().topicPartition())

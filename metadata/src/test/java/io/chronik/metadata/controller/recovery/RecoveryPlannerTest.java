@@ -1,0 +1,145 @@
+package io.chronik.metadata.controller.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.controller.Images;
+import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecoveryPlannerTest {
+    private static final Uuid TOPIC = new Uuid(5, 5);
+    private static final TopicIdPartition PARTITION = new TopicIdPartition(TOPIC, 0, "orders");
+
+    private static ClusterImage cluster(List<Integer> replicas, List<Integer> isr) {
+        PartitionImage state = new PartitionImage(replicas, isr, isr.getFirst(), 7, 9);
+        return Images.nodes(5).apply(new Command.CreateTopic("orders", TOPIC, List.of(state), new TreeMap<>()));
+    }
+
+    private static Survivor survivor(int id, int lastEpoch, long endOffset) {
+        return new Survivor(
+                id, Images.disk(id), Map.of(PARTITION, new Survivor.Log(0, endOffset, lastEpoch, false, List.of())));
+    }
+
+    private static RecoveryPlan plan(ClusterImage image, Survivor... survivors) {
+        return RecoveryPlanner.plan(image, List.of(survivors), new RecoveryPlanner.Options(1, 0, Integer.MAX_VALUE));
+    }
+
+    @Test
+    void theLogWithTheNewestEpochLeadsEvenIfAnotherIsLonger() {
+        // When
+        RecoveryPlan plan = plan(cluster(List.of(1, 2, 3), List.of(2, 3)), survivor(1, 6, 120), survivor(2, 7, 100));
+
+        // Then
+        RecoveredPartition partition = plan.partitions().getFirst();
+        assertThat(partition.status()).isEqualTo(Status.IN_SYNC);
+        assertThat(partition.after().replicas()).containsExactly(1, 2);
+        assertThat(partition.after().isr()).containsExactly(2);
+        assertThat(partition.after().uncleanEpoch()).isGreaterThan(7);
+        assertThat(plan.image().nodes()).containsOnlyKeys(1, 2);
+        assertThat(plan.image().recovery().lostNodes()).containsExactly(3, 4, 5);
+    }
+
+    @Test
+    void aDiskThatTheMetadataDoesNotKnowIsNotInSync() {
+        Survivor replaced = new Survivor(1, new Uuid(9, 9), Map.of());
+
+        assertThat(plan(cluster(List.of(1, 2, 3), List.of(1, 2, 3)), replaced)
+                        .partitions()
+                        .getFirst()
+                        .status())
+                .isEqualTo(Status.BEHIND);
+    }
+
+    @Test
+    void theFilesOfAFormerReplicaAreBetterThanNothing() {
+        // When
+        RecoveredPartition partition = plan(
+                        cluster(List.of(3, 4), List.of(3, 4)),
+                        new Survivor(1, Images.disk(1), Map.of()),
+                        survivor(2, 3, 40))
+                .partitions()
+                .getFirst();
+
+        // Then
+        assertThat(partition.status()).isEqualTo(Status.BEHIND);
+        assertThat(partition.after().replicas()).containsExactly(2);
+    }
+
+    @Test
+    void theLeaderEpochIsBeyondThatOfALogWhichIsNewerThanTheMetadata() {
+        RecoveryPlan plan = plan(cluster(List.of(1, 2, 3), List.of(1)), survivor(1, 50_000, 10));
+
+        assertThat(plan.partitions().getFirst().after().leaderEpoch()).isGreaterThan(50_000);
+    }
+
+    @Test
+    void aSecondRecoveryKeepsTheReplicationFactorFromBeforeTheFirst() {
+        // Given
+        ClusterImage once = plan(cluster(List.of(1, 2, 3), List.of(1, 2, 3)), survivor(1, 7, 10), survivor(2, 7, 10))
+                .image();
+
+        // When
+        ClusterImage twice = plan(once, survivor(2, 7, 10)).image();
+
+        // Then
+        assertThat(twice.recovery().replicationFactors()).containsEntry(TOPIC, 3);
+        assertThat(Regrowth.remaining(twice)).isEqualTo(1);
+    }
+
+    @Test
+    void aClusterThatStaysSmallIsNotDegraded() {
+        // When
+        RecoveryPlan plan = RecoveryPlanner.plan(
+                cluster(List.of(1, 2, 3), List.of(1, 2, 3)),
+                List.of(survivor(1, 7, 10)),
+                new RecoveryPlanner.Options(1, 0, 1));
+
+        // Then
+        assertThat(plan.image().recovery().replicationFactors()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // The coordinator's epoch, whether it bumps, is complete and in sync; whether the partition is in sync
+        "5, true,  false, true,  false, true",
+        "5, true,  true,  false, false, true",
+        "5, true,  false, false, true,  false", // The decision may never have been committed.
+        "7, true,  true,  true,  false, false", // A later transaction.
+        "4, true,  true,  true,  true,  false", // An earlier one.
+        "4, false, false, true,  true,  true",
+        "4, false, false, true,  false, false",
+        "4, false, false, false, true,  false",
+        "4, false, true,  true,  true,  false",
+    })
+    void anOpenTransactionOfEpochFourIsCommittedOnlyIfTheCommitIsProvablyItsOwn(
+            short epoch, boolean bumps, boolean complete, boolean stateInSync, boolean dataInSync, boolean commits) {
+        // Given
+        TransactionOutcomes outcomes = new TransactionOutcomes();
+        Set<TopicPartition> waiting = complete ? Set.of() : Set.of(PARTITION.topicPartition());
+        outcomes.add(
+                new TransactionOutcomes.CoordinatorState("payer", 11, epoch, true, bumps, waiting),
+                survived(stateInSync));
+
+        // Then
+        assertThat(outcomes.commits(new Survivor.OpenTransaction(11, (short) 4, -1, 0), survived(dataInSync)))
+                .isEqualTo(commits);
+    }
+
+    private static RecoveredPartition survived(boolean inSync) {
+        return plan(cluster(List.of(1, 2), List.of(inSync ? 1 : 2)), survivor(1, 7, 10))
+                .partitions()
+                .getFirst();
+    }
+}

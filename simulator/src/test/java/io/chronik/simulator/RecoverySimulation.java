@@ -1,0 +1,237 @@
+package io.chronik.simulator;
+
+import io.chronik.groups.coordinator.StoredOffsets;
+import io.chronik.log.PartitionLog;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.partitions.Reassignments;
+import io.chronik.metadata.controller.recovery.RecoveredPartition;
+import io.chronik.metadata.controller.recovery.RecoveryPlan;
+import io.chronik.metadata.controller.recovery.RecoveryPlanner;
+import io.chronik.metadata.controller.recovery.Survivor;
+import io.chronik.server.quorum.QuorumId;
+import io.chronik.server.recovery.InternalFormats;
+import io.chronik.server.recovery.LogRepair;
+import io.chronik.server.recovery.LogSurvey;
+import io.chronik.server.recovery.SurvivorLogs;
+import io.chronik.simulator.client.GroupClient;
+import io.chronik.simulator.client.SimulatedClient;
+import io.chronik.simulator.client.TransactionalId;
+import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.oracle.Oracle;
+import io.chronik.simulator.oracle.RecoveryOracle;
+import io.chronik.transactions.coordinator.StoredTransactions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+
+/// A cluster loses the majority of its voters under load and faults, and is recovered from what survives. A second
+/// [Cluster] takes over the surviving disks. The lost nodes first return with their old disks, and then with empty
+/// ones.
+///
+/// [RecoveryOracle] checks the recovery itself, and the usual [Oracle] checks the recovered cluster.
+public final class RecoverySimulation {
+    private static final InternalFormats FORMATS =
+            new InternalFormats(new StoredOffsets(), new StoredTransactions(), (_, _) -> List.of());
+    private static final int FIRST_NEW_CLIENT = 11;
+    private static final int STEP_MS = 100;
+    private static final int PATIENCE_MS = 15_000;
+
+    private final long seed;
+    private final SeededRandom chance;
+    private final Cluster old;
+    private final Cluster next;
+    private final List<Integer> survivors = new ArrayList<>();
+
+    /// @param statuses of the partitions
+    record Result(Set<RecoveredPartition.Status> statuses, int endedTransactions, int rewoundOffsets) {}
+
+    private RecoverySimulation(long seed) {
+        this.seed = seed;
+        this.chance = new SeededRandom(seed, "recovery");
+        this.old = new Cluster(seed);
+        this.next = new Cluster(seed);
+    }
+
+    /// Throws if an invariant is violated.
+    static Result run(long seed) {
+        try {
+            return new RecoverySimulation(seed).run();
+        } catch (IOException | RuntimeException | Error e) {
+            throw new AssertionError("recovery seed " + seed + ": " + e, e);
+        }
+    }
+
+    private Result run() throws IOException {
+        loseTheMajority();
+        SimulatedNode newest = survivors.stream()
+                .map(old::node)
+                .max(Comparator.comparingInt(SimulatedNode::storedEntries))
+                .orElseThrow();
+        ClusterImage metadata = old.quorum().imageAfter(Math.max(1, newest.storedEntries()));
+        RecoveryOracle oracle = new RecoveryOracle(old, survivors, metadata);
+
+        Recovered first = recover(metadata);
+        oracle.onPlanned(first.plan());
+        // As if the command had been interrupted: it runs again on what it has left behind.
+        Recovered second = recover(metadata);
+        oracle.onRepeated(first.repairs(), second.repairs());
+        RecoveryPlan plan = second.plan();
+        for (RecoveredPartition partition : plan.partitions()) {
+            SurvivorLogs logs = open(partition.leader());
+            try (PartitionLog log = logs.store()
+                    .openOrCreate(
+                            partition.id(),
+                            old.topics().logSettings(metadata, partition.id().topic()),
+                            0)) {
+                oracle.onRecovered(first.plan(), partition.id(), log.view(), first.repairs());
+                next.oracle().inherit(old.oracle(), partition.id(), log.view());
+            }
+        }
+
+        serve(plan.image(), newest.id());
+        oldNodesReturn();
+        regrow(metadata);
+        return new Result(
+                first.plan().partitions().stream()
+                        .map(RecoveredPartition::status)
+                        .collect(Collectors.toSet()),
+                first.repairs().transactions().size(),
+                first.repairs().offsets().size());
+    }
+
+    /// At most one voter survives, and any of the observers. Each may have been cut off some time before the end.
+    private void loseTheMajority() {
+        int voter = (int) chance.between(1, 3);
+        for (SimulatedNode node : old.nodes()) {
+            if (node.id() > 3 && chance.percent(60)) survivors.add(node.id());
+        }
+        if (survivors.isEmpty() || chance.percent(80)) survivors.addFirst(voter);
+        old.nodes().forEach(SimulatedNode::start);
+        old.quorum().begin();
+        old.clients().forEach(SimulatedClient::start);
+        old.groups().clients().forEach(GroupClient::start);
+        old.transactions().ids().forEach(TransactionalId::start);
+        new Nemesis(old, new SeededRandom(seed, "nemesis")).start();
+        long endMs = chance.between(600, 1_500);
+        for (int survivor : survivors) {
+            if (chance.percent(50)) old.time().afterMs(endMs - chance.between(0, 500), () -> cutOff(survivor));
+        }
+        old.time().runUntilMs(endMs);
+        old.nodes().forEach(SimulatedNode::powerCut);
+    }
+
+    private void cutOff(int survivor) {
+        for (SimulatedNode other : old.nodes()) {
+            if (other.id() == survivor) continue;
+            old.network().cut(survivor, other.id());
+            old.network().cut(other.id(), survivor);
+        }
+    }
+
+    private record Recovered(RecoveryPlan plan, LogRepair.Result repairs) {}
+
+    /// Ends with a power failure, so that only what is durable counts.
+    private Recovered recover(ClusterImage metadata) throws IOException {
+        List<SurvivorLogs> logs = survivors.stream().map(this::open).toList();
+        List<Survivor> found =
+                logs.stream().map(one -> LogSurvey.of(one, metadata)).toList();
+        RecoveryPlan plan = RecoveryPlanner.plan(metadata, found, new RecoveryPlanner.Options(1, 0, Integer.MAX_VALUE));
+        LogRepair.Result repairs = LogRepair.run(plan, logs, FORMATS);
+        survivors.forEach(id -> old.node(id).powerCut());
+        return new Recovered(plan, repairs);
+    }
+
+    private SurvivorLogs open(int survivor) {
+        SimulatedNode node = old.node(survivor);
+        return new SurvivorLogs(
+                survivor, node.directoryId(), node.offlineStore(), old.time().nowMs());
+    }
+
+    /// The survivors alone accept acks=all writes and transactions.
+    private void serve(ClusterImage image, int voter) {
+        next.network().calmDown();
+        next.quorum().restartFrom(image, voter);
+        for (int id : survivors) {
+            next.node(id).takeOver(old.node(id), recoveredId());
+            next.node(id).start();
+        }
+        next.quorum().begin();
+        next.clients().clear();
+        for (int index = 0; index < next.topics().dataCount(); index++) {
+            int id = FIRST_NEW_CLIENT + index;
+            next.clients().add(new SimulatedClient(id, index, next, new SeededRandom(seed, "client " + id)));
+        }
+        next.clients().forEach(SimulatedClient::slowDown);
+        next.clients().forEach(SimulatedClient::start);
+        next.transactions().ids().forEach(TransactionalId::slowDown);
+        next.transactions().ids().forEach(TransactionalId::start);
+        await(
+                "R6: the survivors acknowledge nothing",
+                () -> next.clients().stream().allMatch(client -> client.ackedCount() > 0));
+        await(
+                "R6: the survivors commit no transaction",
+                () -> next.transactions().ids().stream().allMatch(TransactionalId::commits));
+        next.transactions().ids().forEach(TransactionalId::stop);
+    }
+
+    private QuorumId recoveredId() {
+        return SimulatedNode.QUORUM.recovered(new Uuid(1, seed));
+    }
+
+    private void oldNodesReturn() {
+        for (SimulatedNode node : lost()) {
+            node.takeOver(old.node(node.id()), SimulatedNode.QUORUM);
+            node.start();
+        }
+        await("R7: an old node is not rejected", () -> lost().stream().allMatch(SimulatedNode::wasRejected));
+        Oracle.check(
+                next.image().nodes().keySet().equals(Set.copyOf(survivors)),
+                "R7: the nodes are %s",
+                next.image().nodes().keySet());
+    }
+
+    private void regrow(ClusterImage metadata) {
+        for (SimulatedNode node : lost()) {
+            node.kill();
+            node.loseDisk();
+            node.takeOver(node, recoveredId());
+            node.start();
+        }
+        await(
+                "R8: a topic does not regain its replicas",
+                () -> next.image().recovery().replicationFactors().isEmpty());
+        for (int index = 0; index < next.topics().count(); index++) {
+            int had = Reassignments.target(old.topics().partition(metadata, index))
+                    .size();
+            int has = next.topics().partition(next.image(), index).replicas().size();
+            Oracle.check(has >= had, "R8: partition %d has only %d replicas", index, has);
+        }
+        next.clients().forEach(SimulatedClient::stop);
+        await(
+                "a client still waits",
+                () -> next.clients().stream().noneMatch(SimulatedClient::waits)
+                        && next.transactions().ids().stream().allMatch(TransactionalId::rests));
+        next.time().runUntilMs(next.time().nowMs() + 1_200);
+        await("the metadata does not settle", next.quorum()::isSettled);
+        next.oracle().atEnd();
+    }
+
+    private List<SimulatedNode> lost() {
+        return next.nodes().stream()
+                .filter(node -> !survivors.contains(node.id()))
+                .toList();
+    }
+
+    private void await(String failure, BooleanSupplier condition) {
+        long endMs = next.time().nowMs() + PATIENCE_MS;
+        while (!condition.getAsBoolean()) {
+            Oracle.check(next.time().nowMs() < endMs, "%s", failure);
+            next.time().runUntilMs(next.time().nowMs() + STEP_MS);
+        }
+    }
+}
