@@ -119,30 +119,32 @@ class LostMajorityTest {
 
     @Test
     @EnabledIfSystemProperty(named = "it.nightly", matches = "true")
-    void twoOfFiveSecuredNodesAreRecoveredTogether() throws IOException {
-        try (ClusterProcess five = ClusterProcess.of(5, directory.resolve("five"))) {
+    void aVoterAndAnObserverOfASecuredClusterAreRecoveredTogether() throws IOException {
+        try (ClusterProcess secured = ClusterProcess.of(3, directory.resolve("secured"))) {
             // Given
-            five.start().awaitHealthy(5);
-            five.clientsUse(new SecurityCommands(directory.resolve("security"), five).secure());
-            String topic = five.createTopic("orders", 5, 4);
-            Produced produced = new Produced(topic, 5).add(five, 500);
-            List.of(1, 2, 3, 4).forEach(id -> five.node(id).kill());
-            List<Path> survivors = List.of(five.node(2).dataDir(), five.node(5).dataDir());
+            secured.join(4, 1);
+            secured.start().awaitHealthy(3);
+            secured.clientsUse(new SecurityCommands(directory.resolve("security"), secured).secure());
+            String topic = secured.createTopic("orders", 5, 3);
+            Produced produced = new Produced(topic, 5).add(secured, 500);
+            List.of(1, 2, 3).forEach(id -> secured.node(id).kill());
+            List<Path> survivors =
+                    List.of(secured.node(2).dataDir(), secured.node(4).dataDir());
             assertThat(RecoverCommandLine.run(survivors.subList(0, 1), "--yes").err())
-                    .contains("the cluster still runs: node 5");
-            five.node(5).kill();
+                    .contains("the cluster still runs: node 4");
+            secured.node(4).kill();
             assertThat(RecoverCommandLine.run(survivors).err()).contains("pass --yes");
 
             // When
             RecoverCommandLine.run(survivors, "--yes").expectSuccess();
-            five.start(List.of(2, 5));
+            secured.start(List.of(2, 4));
 
             // Then
-            five.awaitInSync(topic);
-            produced.add(five, 10).assertAllThere(five);
-            var _ = five.node(1).launch();
-            assertThat(five.node(1).awaitExit(ClusterProcess.SOON)).isEqualTo(1);
-            assertThat(five.node(1).tail()).contains("is fenced");
+            secured.awaitInSync(topic);
+            produced.add(secured, 10).assertAllThere(secured);
+            var _ = secured.node(1).launch();
+            assertThat(secured.node(1).awaitExit(ClusterProcess.SOON)).isEqualTo(1);
+            assertThat(secured.node(1).tail()).contains("is fenced");
         }
     }
 

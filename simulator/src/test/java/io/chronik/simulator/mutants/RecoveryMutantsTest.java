@@ -30,20 +30,33 @@ class RecoveryMutantsTest {
                         "leader epochs do not skip ahead",
                         "RecoveryPlanner",
                         "log.lastEpoch()) + EPOCH_SKIP",
-                        "log.lastEpoch()) + 1"),
+                        "log.lastEpoch()) + 1",
+                        2L),
                 mutant(
                         "producer ids do not skip ahead",
                         "RecoveryPlanner",
                         "PRODUCER_ID_SKIP = 1_000_000_000",
-                        "PRODUCER_ID_SKIP = 1"),
+                        "PRODUCER_ID_SKIP = 1",
+                        96L),
                 mutant(
                         "every survivor counts as in sync",
                         "RecoveryPlanner",
                         "inSync ? Status.IN_SYNC : Status.BEHIND",
-                        "Status.IN_SYNC"),
+                        "Status.IN_SYNC",
+                        4L),
                 mutant("topics do not regrow", "RecoveryPlanner", "fewestLeft < factor", "fewestLeft < 0"),
-                mutant("open transactions stay open", "LogRepair", "!partition.log().open().isEmpty() &&", "false &&"),
-                mutant("every open transaction is committed", "LogRepair", "outcomes.commits(open, partition)", "true"),
+                mutant(
+                        "open transactions stay open",
+                        "LogRepair",
+                        "!partition.log().open().isEmpty() &&",
+                        "false &&",
+                        6L),
+                mutant(
+                        "every open transaction is committed",
+                        "LogRepair",
+                        "outcomes.commits(open, partition)",
+                        "true",
+                        6L),
                 mutant(
                         "the recovered cluster accepts old nodes",
                         "QuorumId",
@@ -65,7 +78,7 @@ class RecoveryMutantsTest {
                 .findFirst();
 
         // Then
-        System.out.println("MUT " + mutant + " " + found.orElse("").lines().findFirst());
+
         assertThat(found).isPresent();
     }
 }

@@ -126,6 +126,7 @@ public final class RecoveryPlanner {
             factor = Math.max(factor, Reassignments.target(state).size());
             fewestLeft = Math.min(fewestLeft, recovered.after().replicas().size());
         }
+        factor = before.balancing().replicationFactors().getOrDefault(topic.id(), factor);
         factor = Math.min(factor, options.maxReplicationFactor());
         apply(
                 fewestLeft < factor
