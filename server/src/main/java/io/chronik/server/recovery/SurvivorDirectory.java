@@ -82,6 +82,10 @@ record SurvivorDirectory(Path path, NodeProperties properties, StoredMetadata me
         if (!Files.isDirectory(log))
             throw new RecoveryRejected(
                     "the metadata log " + log + " is missing; recover from another node, or restore a backup");
+        if (!Files.getFileStore(log).equals(Files.getFileStore(path))) {
+            throw new RecoveryRejected("the metadata log " + log + " is on another file system than " + path
+                    + ", so it cannot be replaced atomically; move it into the data directory first");
+        }
         return new SurvivorDirectory(path, properties, StoredMetadata.read(log));
     }
 
@@ -151,6 +155,7 @@ record SurvivorDirectory(Path path, NodeProperties properties, StoredMetadata me
         if (owner.equals(operator) && owner.equals(Files.getOwner(path.resolve(NodeProperties.FILE_NAME)))) return;
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : (Iterable<Path>) files::iterator) {
+                if (file.startsWith(path.resolve("lost+found"))) continue;
                 if (!Files.isSymbolicLink(file) && !Files.getOwner(file).equals(owner)) Files.setOwner(file, owner);
             }
         } catch (FileSystemException | UncheckedIOException notRoot) {

@@ -8,8 +8,8 @@ import io.chronik.metadata.BalancingImage;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.Rebalance.PartitionKey;
+import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.controller.Images;
 import io.chronik.metadata.controller.configs.AlterConfigs;
@@ -19,10 +19,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -316,6 +317,20 @@ class BalancerTest {
         assertThat(grown.replicaCounts()).containsExactly(12, 0, 12, 12);
         assertThat(grown.leaderCounts()).containsExactly(4, 0, 4, 4);
         assertThat(grown.image.balancing().isActive()).isFalse();
+    }
+
+    @Test
+    void aChosenReplicationFactorEndsTheRegrowthAfterARecovery() {
+        // Given
+        Uuid orders = cluster.image.topic("orders").orElseThrow().id();
+        cluster.apply(List.of(
+                new RecoveryCommand.RecordRecovery(1, 0, List.of(4)), new RecoveryCommand.BeginRegrowth(orders, 4)));
+
+        // When
+        cluster.apply(cluster.decisions().resize(List.of("orders"), 2, 0).commands());
+
+        // Then
+        assertThat(cluster.image.recovery().replicationFactors()).isEmpty();
     }
 
     @Test
