@@ -7,10 +7,10 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.Rebalance.Move;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.Rebalance.Trigger;
-import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
@@ -99,9 +99,6 @@ public final class BalancingDecisions {
             if (image.recovery().replicationFactors().containsKey(topic.id())) {
                 commands.add(new RecoveryCommand.EndRegrowth(topic.id()));
             }
-            // The operator's choice replaces the factor from before a recovery.
-            if (image.recovery().replicationFactors().containsKey(topic.id()))
-                commands.add(new RecoveryCommand.EndRegrowth(topic.id()));
         }
         checkRoom(moves);
         return new Decision<>(topics.isEmpty() ? List.of() : commands, new RebalancePlan(moves));
