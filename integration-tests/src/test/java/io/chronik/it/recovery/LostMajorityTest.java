@@ -172,7 +172,7 @@ class LostMajorityTest {
 
     private void loseTheMajorityUnderLoad() throws Exception {
         var payer = Clients.producer(cluster, "transactional.id", "payer");
-        var producer = Clients.producer(cluster, "max.block.ms", 1_000, "linger.ms", 0);
+        var producer = Clients.producer(cluster, "linger.ms", 0);
         try {
             payer.initTransactions();
             payer.beginTransaction();
@@ -245,8 +245,10 @@ class LostMajorityTest {
         await("full replication")
                 .until(() -> get("/metrics").contains("chronik_cluster_recovery_degraded_partitions 0"));
         assertThat(get("/metrics")).contains("chronik_cluster_recoveries 1");
-        assertThat(cluster.inSync("orders", 0)).containsExactly(1, 2, 3);
-        assertThat(cluster.inSync("scratch", 0)).hasSize(2);
+        await("the former replication factors").untilAsserted(() -> {
+            assertThat(cluster.inSync("orders", 0)).containsExactly(1, 2, 3);
+            assertThat(cluster.inSync("scratch", 0)).hasSize(2);
+        });
         page.run("--strict");
 
         survivor.terminate();

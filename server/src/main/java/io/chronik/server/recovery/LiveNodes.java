@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.apache.kafka.common.Uuid;
@@ -26,6 +27,7 @@ import org.apache.kafka.common.message.DescribeClusterResponseData;
 /// certificate if the cluster has issued one.
 final class LiveNodes {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
+    private static final int ATTEMPTS = 6;
 
     /// A process that listens at a node's address.
     sealed interface Found {
@@ -69,13 +71,16 @@ final class LiveNodes {
 
     private static Optional<Found> probe(PeerClusterQuery query, NodeAddress node) {
         if (!accepts(node.address())) return Optional.empty();
-        // The first request of a process can time out while its classes are loaded.
-        return query.describe(node.address())
-                .exceptionallyCompose(_ -> query.describe(node.address()))
-                .handle((response, failure) ->
-                        failure == null ? member(node, response) : Optional.<Found>of(new Found.Silent(node)))
-                .toCompletableFuture()
-                .join();
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try {
+                return member(
+                        node,
+                        query.describe(node.address()).toCompletableFuture().join());
+            } catch (CompletionException _) {
+                // The first requests can time out while this process loads its classes.
+            }
+        }
+        return Optional.of(new Found.Silent(node));
     }
 
     private static boolean accepts(HostPort address) {
