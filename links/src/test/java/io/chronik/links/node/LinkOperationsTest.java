@@ -190,7 +190,7 @@ class LinkOperationsTest {
         // Given
         source.createTopic("promote-t", 1, Map.of());
         target.links.create("promote", spec("promote"));
-        try (var producer = source.producer(Map.of("transactional.id", "promote"))) {
+        try (var producer = source.producer(Map.of("transactional.id", "promote", "transaction.timeout.ms", 600_000))) {
             producer.initTransactions();
             producer.beginTransaction();
             await(producer.send(new ProducerRecord<>("promote-t", "value")));

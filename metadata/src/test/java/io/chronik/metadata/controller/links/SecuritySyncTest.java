@@ -31,12 +31,13 @@ class SecuritySyncTest {
 
     @Test
     void anAclThatExistedHereOutlivesItsRemovalAtTheSource() {
-        cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(LOCAL_ADMIN))));
-        follow(LOCAL_ADMIN, READER);
+        AclBinding local = acl(ResourceType.TOPIC, "payments", "bob", ALLOW);
+        cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(local))));
+        follow(local, READER);
 
         follow();
 
-        assertThat(cluster.image.security().acls()).containsExactly(LOCAL_ADMIN);
+        assertThat(cluster.image.security().acls()).containsExactly(local);
     }
 
     @Test
