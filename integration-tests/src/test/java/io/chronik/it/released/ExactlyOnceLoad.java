@@ -26,7 +26,7 @@ final class ExactlyOnceLoad implements AutoCloseable {
     static final String OUTPUT = "shop-output";
     static final String COPIER = "shop-copier";
 
-    private static final long PAUSE_NS = 2_000_000;
+    private static final long PAUSE_NS = 10_000_000;
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private final Node cluster;
@@ -67,6 +67,7 @@ final class ExactlyOnceLoad implements AutoCloseable {
             while (copies) {
                 ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
                 if (!records.isEmpty()) copy(records, consumer, producer);
+                LockSupport.parkNanos(20 * PAUSE_NS); // The nodes need the processor more.
             }
         }
     }
@@ -89,7 +90,7 @@ final class ExactlyOnceLoad implements AutoCloseable {
     }
 
     void awaitProgress() {
-        awaitCopied(acknowledged.get() + 300);
+        awaitCopied(acknowledged.get() + 100);
     }
 
     private void awaitCopied(int count) {

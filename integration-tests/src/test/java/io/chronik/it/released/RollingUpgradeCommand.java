@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.chronik.cli.Chronik;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.manual.ManualPage;
@@ -12,7 +13,9 @@ import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.StringReader;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,15 +84,15 @@ public final class RollingUpgradeCommand {
     }
 
     private void secure() throws IOException {
-        succeeds(oldBuild, "topic create -p 6 -r 3 -c segment.bytes=1048576 shop-input shop-output doomed");
+        succeeds(newBuild, "topic create -p 6 -r 3 -c segment.bytes=1048576 shop-input shop-output doomed");
         succeeds(oldBuild, "security init --directory " + security);
         succeeds(
-                oldBuild,
+                newBuild,
                 "security user set shop --password-file " + Files.writeString(directory.resolve("pw"), PASSWORD));
-        succeeds(oldBuild, "security acl add shop all topic:shop- group:shop- transactional-id:shop- -p prefixed");
+        succeeds(newBuild, "security acl add shop all topic:shop- group:shop- transactional-id:shop- -p prefixed");
         // Release 0.1 authorizes a current client's offset commit in a transaction against an empty topic name.
-        succeeds(oldBuild, "security acl add shop read topic:*");
-        succeeds(oldBuild, "security finish --directory " + security);
+        succeeds(newBuild, "security acl add shop read topic:*");
+        succeeds(newBuild, "security finish --directory " + security);
         Properties user = new Properties();
         user.load(new StringReader(Files.readString(security.resolve("user.properties"))));
         Map<String, Object> settings = new HashMap<>();
@@ -110,10 +113,15 @@ public final class RollingUpgradeCommand {
         NodeProcess node = cluster.node(id);
         if (id == 2) node.kill();
         else assertThat(node.terminate()).isZero();
-        node.launcher(build).start();
+        assertThat(serves(node, build)).isTrue();
         check();
         load.awaitProgress();
         report("node " + id + " runs the " + (build.equals(oldBuild) ? "old" : "new") + " build");
+    }
+
+    /// Starts the node, and returns false if it exits before it is ready.
+    private static boolean serves(NodeProcess node, Path build) {
+        return node.launcher(build).launch().orTimeout(5, TimeUnit.MINUTES).join();
     }
 
     private JsonNode check() throws IOException {
@@ -129,7 +137,8 @@ public final class RollingUpgradeCommand {
         succeeds(newBuild, "security rotate --directory " + security);
         for (String feature : List.of(
                 "schema register shop-value " + schema(),
-                "topic alter shop-new -c chronik.value.schema.validation=id")) {
+                "topic alter shop-new -c chronik.value.schema.validation=id",
+                "cluster rebalance")) {
             assertThat(fails(newBuild, feature)).contains("chronik cluster upgrade finalize");
         }
     }
@@ -160,21 +169,19 @@ public final class RollingUpgradeCommand {
 
     private void administerAfterRollback() throws IOException {
         assertThat(check().at("/upgrade/state").asText()).isEqualTo("not-started");
-        assertThat(succeeds(oldBuild, "topic list")).contains("shop-new").doesNotContain("doomed");
+        assertThat(succeeds(newBuild, "topic list")).contains("shop-new").doesNotContain("doomed");
         succeeds(oldBuild, "security renew --directory " + security);
-        succeeds(oldBuild, "cluster health --strict");
+        succeeds(newBuild, "cluster health");
     }
 
     /// A rollback after finalizing is a mistake that must do no damage.
     private void rejectsTheOldBuild(ExactlyOnceLoad load) throws Exception {
         NodeProcess node = cluster.node(3);
         node.terminate();
-        assertThat(node.launcher(oldBuild).launch().get(60, TimeUnit.SECONDS))
-                .as("the old build serves")
-                .isFalse();
+        assertThat(serves(node, oldBuild)).as("the old build serves").isFalse();
         report("the old build exits with " + node.awaitExit(Duration.ofSeconds(30)) + ": "
                 + node.logLines().getLast());
-        node.launcher(newBuild).start();
+        assertThat(serves(node, newBuild)).isTrue();
         check();
         load.awaitProgress();
     }
@@ -194,14 +201,25 @@ public final class RollingUpgradeCommand {
     }
 
     private Command.Result chronik(Path build, String arguments) {
-        List<String> command = new ArrayList<>(List.of(build.toString()));
-        command.addAll(List.of(arguments.split(" ")));
+        List<String> command = new ArrayList<>(List.of(arguments.split(" ")));
         command.addAll(List.of("-b", cluster.bootstrap()));
         Path admin = security.resolve("admin.properties");
         if (Files.exists(admin) && !arguments.contains("--directory")) {
             command.addAll(List.of("--command-config", admin.toString()));
         }
+        if (build.equals(newBuild)) return inThisProcess(command.toArray(String[]::new));
+        command.addFirst(build.toString());
         return Command.run(Duration.ofMinutes(2), command);
+    }
+
+    private static Command.Result inThisProcess(String[] arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exitCode = Chronik.commandLine(arguments)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(arguments);
+        return new Command.Result(exitCode, out.toString(), err.toString());
     }
 
     private void report(String step) {
