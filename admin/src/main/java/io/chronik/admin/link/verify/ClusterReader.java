@@ -10,7 +10,7 @@ public interface ClusterReader {
     /// The log start offset, the last stable offset and the high watermark of a partition.
     record LogOffsets(long start, long stable, long end) {}
 
-    /// `settings` are the effective values, including defaults.
+    /// `settings` are the effective values, including defaults. They are empty if the user may not read them.
     record Topic(Map<String, String> settings, List<LogOffsets> partitions) {}
 
     /// A consumer group, which is active while it has members.
@@ -25,7 +25,7 @@ public interface ClusterReader {
     /// The topics among `names` that exist and may be described.
     Map<String, Topic> topics(Collection<String> names);
 
-    /// All consumer groups by name, with their committed offsets in `topics`.
+    /// The consumer groups that may be described, by name, with their committed offsets in `topics`.
     Map<String, Group> groups(Collection<String> topics);
 
     /// The first records in `[from, end)`. The chunk's next offset is above `from`, and is `end` if the log has no

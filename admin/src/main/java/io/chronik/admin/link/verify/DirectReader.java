@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -31,6 +32,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.LeaderNotAvailableException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -76,9 +78,9 @@ public final class DirectReader implements ClusterReader {
         Map<TopicPartition, Long> ends = new Offsets(admin, READ_UNCOMMITTED).ends(all);
         // After the end offsets, so that it reflects every marker below them.
         Map<TopicPartition, Long> stable = new Offsets(admin, READ_COMMITTED).ends(all);
-        Map<ConfigResource, Config> configs = AdminResults.await(
-                admin.describeConfigs(found.stream().map(DirectReader::resource).toList())
-                        .all());
+        var configs = admin.describeConfigs(
+                        found.stream().map(DirectReader::resource).toList())
+                .values();
         Map<String, Topic> topics = new TreeMap<>();
         for (TopicDescription topic : found) {
             List<LogOffsets> offsets = partitions(topic).stream()
@@ -87,7 +89,8 @@ public final class DirectReader implements ClusterReader {
                             AdminResults.resultFor(id, stable),
                             AdminResults.resultFor(id, ends)))
                     .toList();
-            topics.put(topic.name(), new Topic(values(AdminResults.resultFor(resource(topic), configs)), offsets));
+            Optional<Config> config = ifAllowed(AdminResults.resultFor(resource(topic), configs));
+            topics.put(topic.name(), new Topic(config.map(DirectReader::values).orElse(Map.of()), offsets));
         }
         return topics;
     }
@@ -123,15 +126,26 @@ public final class DirectReader implements ClusterReader {
         var response = admin.listConsumerGroupOffsets(request);
         for (GroupListing group : listed) {
             List<Committed> offsets = new ArrayList<>();
-            AdminResults.await(response.partitionsToOffsetAndMetadata(group.groupId()))
-                    .forEach((partition, committed) -> {
-                        if (committed != null && wanted.contains(partition.topic()))
-                            offsets.add(new Committed(partition.topic(), partition.partition(), committed.offset()));
-                    });
+            // With Describe on the cluster, the list also has groups that the user may not describe.
+            var readable = ifAllowed(response.partitionsToOffsetAndMetadata(group.groupId()));
+            if (readable.isEmpty()) continue;
+            readable.get().forEach((partition, committed) -> {
+                if (committed != null && wanted.contains(partition.topic()))
+                    offsets.add(new Committed(partition.topic(), partition.partition(), committed.offset()));
+            });
             GroupState state = group.groupState().orElse(GroupState.EMPTY);
             groups.put(group.groupId(), new Group(state != GroupState.EMPTY && state != GroupState.DEAD, offsets));
         }
         return groups;
+    }
+
+    private static <T> Optional<T> ifAllowed(Future<T> result) {
+        try {
+            return Optional.of(AdminResults.await(result));
+        } catch (Failure e) {
+            if (e.getCause() instanceof AuthorizationException) return Optional.empty();
+            throw e;
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /// Compares the topics of a link with their source while both keep running. One instance runs once.
@@ -38,6 +39,7 @@ public final class LinkVerifier {
         List<LinkStatus.Topic> topics = status.topics().stream()
                 .filter(topic -> isSelected.test(topic.topic()))
                 .toList();
+        status.link().problems().forEach(problem -> notes.add("The link reports: " + problem));
         List<String> following = namesOf(topics, topic -> topic.state() == LinkState.MIRRORING);
         if (following.size() < topics.size())
             notes.add("Settings and group offsets are compared only for topics that are mirroring.");
@@ -49,6 +51,7 @@ public final class LinkVerifier {
         // The mirror first, so that the source's offsets are at least as new.
         Map<String, Topic> copies = mirror.topics(namesOf(topics, _ -> true));
         Map<String, Topic> originals = source.topics(namesOf(topics, _ -> true));
+        if (status.link().synced().contains(Synced.CONFIGS)) noteUnreadSettings(originals, copies);
         List<Verification.Topic> results = new ArrayList<>();
         for (LinkStatus.Topic topic : topics)
             results.add(compareTopic(topic, originals, copies, !outOfSync.contains(topic.topic())));
@@ -58,6 +61,17 @@ public final class LinkVerifier {
 
     private static List<String> namesOf(List<LinkStatus.Topic> topics, Predicate<LinkStatus.Topic> condition) {
         return topics.stream().filter(condition).map(LinkStatus.Topic::topic).toList();
+    }
+
+    private void noteUnreadSettings(Map<String, Topic> originals, Map<String, Topic> copies) {
+        List<String> unread = Stream.concat(originals.entrySet().stream(), copies.entrySet().stream())
+                .filter(topic -> topic.getValue().settings().isEmpty())
+                .map(Map.Entry::getKey)
+                .distinct()
+                .toList();
+        if (!unread.isEmpty())
+            notes.add("The settings of these topics are not compared, because you or the link's user lack the"
+                    + " permission DescribeConfigs: " + String.join(", ", unread) + ".");
     }
 
     /// Returns the number of groups.
@@ -134,21 +148,30 @@ public final class LinkVerifier {
         LogComparison.Result result = new LogComparison(source, mirror, new TopicPartition(topic, index), removals)
                 .compare(there.start(), Math.min(end, there.end()));
         result.mismatch()
-                .or(() -> endMismatch(status, end, there, here))
+                .or(() -> endMismatch(status, index, end, there, here))
                 .ifPresent(first -> differences.add(Difference.at(topic, index, first.offset(), first.reason())));
         return result;
     }
 
-    private static Optional<LogComparison.Mismatch> endMismatch(
-            LinkStatus.Topic status, long end, LogOffsets there, LogOffsets here) {
+    private Optional<LogComparison.Mismatch> endMismatch(
+            LinkStatus.Topic status, int index, long end, LogOffsets there, LogOffsets here) {
         if (end > there.end()) return mismatch(there.end(), "the source ends here, but the mirror goes on to " + end);
         if (isPromoted(status) && end < there.end())
             return mismatch(end, "the source has " + (there.end() - end) + " more offsets than were promoted");
-        if (!isPromoted(status) && end == there.end() && here.stable() != there.stable())
+        if (!isPromoted(status)
+                && end == there.end()
+                && here.stable() != there.stable()
+                && sourceStillEndsAt(status.topic(), index, end))
             return mismatch(
                     Math.min(here.stable(), there.stable()),
                     "the last stable offset is " + there.stable() + " at the source and " + here.stable() + " here");
         return Optional.empty();
+    }
+
+    /// The last stable offset is read after the end offset, so it belongs to that end only if nothing has followed.
+    private boolean sourceStillEndsAt(String topic, int index, long end) {
+        Topic now = source.topics(List.of(topic)).get(topic);
+        return now == null || now.partitions().get(index).end() == end;
     }
 
     private static Optional<LogComparison.Mismatch> mismatch(long offset, String reason) {

@@ -22,6 +22,7 @@ class LinkVerifierTest {
     private final MemoryCluster source = new MemoryCluster().append(1, 2, 3, 1, 2);
     private final MemoryCluster mirror = new MemoryCluster().append(1, 2, 3, 1, 2);
     private BooleanSupplier awaitSync = () -> false;
+    private List<String> problems = List.of();
 
     @Test
     void lagAndTheSourcesRetentionAreNoDifference() {
@@ -81,6 +82,26 @@ class LinkVerifierTest {
 
         mirror.append(9);
         assertDifference("offset 5: the source ends here, but the mirror goes on to 6");
+    }
+
+    @Test
+    void aRecordThatArrivesBetweenTwoLookupsIsNoDifference() {
+        source.meanwhile = () -> {
+            source.append(4);
+            source.meanwhile = () -> {};
+        };
+
+        assertThat(verify(LinkState.PAUSED, Optional.empty()).differences()).isEmpty();
+    }
+
+    @Test
+    void whatTheLinkSkipsOrCannotReadIsNoted() {
+        problems = List.of("Topic payments: A topic of this name exists in this cluster.");
+        source.settings.clear();
+
+        assertThat(verify().notes())
+                .anyMatch(note -> note.contains("Topic payments"))
+                .anyMatch(note -> note.contains("DescribeConfigs") && note.contains(TOPIC));
     }
 
     @Test
@@ -156,7 +177,7 @@ class LinkVerifierTest {
 
     private Verification verify(LinkState state, Optional<Promotion.Topic> promotion) {
         var link = new LinkSummary(
-                "old", "", "", "", state, List.of(), List.of(), 0, List.of(Synced.values()), Map.of(), List.of());
+                "old", "", "", "", state, List.of(), List.of(), 0, List.of(Synced.values()), Map.of(), problems);
         var topic = new LinkStatus.Topic(
                 TOPIC, state, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), promotion);
         var relayed = new RelayedReader("old", this::relay);

@@ -18,6 +18,8 @@ final class MemoryCluster implements ClusterReader {
     long start;
     long end;
     long unstable;
+    /// Runs between the lookups of the end offset and the last stable offset.
+    Runnable meanwhile = () -> {};
 
     /// Appends a record for each key.
     MemoryCluster append(long... keys) {
@@ -35,7 +37,9 @@ final class MemoryCluster implements ClusterReader {
 
     @Override
     public Map<String, Topic> topics(Collection<String> names) {
-        Topic topic = new Topic(Map.copyOf(settings), List.of(new LogOffsets(start, end - unstable, end)));
+        long earlierEnd = end;
+        meanwhile.run();
+        Topic topic = new Topic(Map.copyOf(settings), List.of(new LogOffsets(start, end - unstable, earlierEnd)));
         return names.contains(TOPIC) ? Map.of(TOPIC, topic) : Map.of();
     }
 
