@@ -35,6 +35,7 @@ public final class LinkSpecs {
 
     public static Link alter(Link link, LinkAlteration change) {
         LinkSource source = link.source();
+        if (change.properties().isEmpty()) change.source().ifPresent(address -> checkNewAddress(link, address));
         return checked(new Link(
                 link.name(),
                 link.id(),
@@ -47,6 +48,17 @@ public final class LinkSpecs {
                 change.throttleBytesPerSecond().orElse(link.throttleBytesPerSecond()),
                 change.synced().map(LinkSpecs::synced).orElse(link.synced()),
                 link.state()));
+    }
+
+    /// Otherwise anyone who may alter a link could read its password, by pointing the link at a server of their own.
+    private static void checkNewAddress(Link link, String address) {
+        SourceConfig stored = sourceConfig(link);
+        if (stored.sendsSecret()
+                && !stored.addresses()
+                        .containsAll(sourceConfig(address, Map.of()).addresses())) {
+            throw new InvalidRequestException("The link " + link.name() + " does not send its stored credentials to a"
+                    + " new address. Give its client properties again, with --source-config.");
+        }
     }
 
     /// Whether the link's patterns select a topic.

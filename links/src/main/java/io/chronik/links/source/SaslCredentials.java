@@ -110,6 +110,11 @@ record SaslCredentials(String mechanism, SortedMap<String, String> options, Stri
                 };
     }
 
+    /// Whether the broker gets a password or a token that it could use itself. With SCRAM it gets only a proof.
+    boolean sendsSecret() {
+        return !mechanism.startsWith("SCRAM");
+    }
+
     void putInto(Map<String, Object> client) {
         StringBuilder entry = new StringBuilder(loginModule(mechanism)).append(" required");
         options.forEach(

@@ -135,6 +135,11 @@ public final class SourceConfig {
                 + (properties.containsKey(KEY) ? ", with a client certificate" : "");
     }
 
+    /// Whether whoever listens at the address learns the link's password or token.
+    public boolean sendsSecret() {
+        return credentials != null && credentials.sendsSecret();
+    }
+
     boolean usesTls() {
         return protocol == SecurityProtocol.SSL || protocol == SecurityProtocol.SASL_SSL;
     }
