@@ -3,11 +3,16 @@ package io.chronik.links.control;
 import static io.chronik.links.progress.PartitionProgress.UNKNOWN;
 
 import io.chronik.links.progress.PartitionProgress;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.links.MirrorTopics;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Cutover;
+import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,16 @@ public final class PromotionCheck {
         return source.partitions() == partitions
                 ? Optional.empty()
                 : Optional.of("the source has " + source.partitions() + " partitions, and the mirror " + partitions);
+    }
+
+    /// Those of the source's topics that `link` selects, and has not mirrored. A topic that conflicts with one here
+    /// was never going to be mirrored, so it is left out.
+    public static List<String> notMirrored(ClusterImage image, Link link, Collection<String> sourceTopics) {
+        Set<String> promoted = MirrorTopics.promotedNames(image, link.name());
+        return sourceTopics.stream()
+                .filter(LinkSpecs.selection(link))
+                .filter(name -> image.topic(name).isEmpty() && !promoted.contains(name))
+                .toList();
     }
 
     /// `probed` must have source end offsets that were read after the producers were to stop.

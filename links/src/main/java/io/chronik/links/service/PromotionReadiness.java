@@ -11,7 +11,6 @@ import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.links.survey.SourceTopics;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.controller.links.MirrorTopics;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 
@@ -50,7 +48,10 @@ record PromotionReadiness(ClusterImage image, Link link, MirrorProgressReader pr
         if (!failed.isEmpty()) return failed;
         List<Mirror> mirrors =
                 selected.stream().filter(mirror -> !mirror.isCutOver()).toList();
-        if (mirrors.isEmpty()) return List.of();
+        if (mirrors.isEmpty()) {
+            boolean endsLink = isWholeLink && link.state() != Link.State.PROMOTED;
+            return endsLink ? notMirroredYet(sourceTopics(mirrors).keySet()).toList() : List.of();
+        }
 
         Countdown catchUp = Countdown.ofMs(CATCH_UP_MS);
         Rows first = progress.probe(mirrors);
@@ -102,12 +103,8 @@ record PromotionReadiness(ClusterImage image, Link link, MirrorProgressReader pr
         }
     }
 
-    /// Topics that conflict with one here were never going to be mirrored, so they are no obstacle.
     private Stream<SkippedTopic> notMirroredYet(Set<String> sourceTopics) {
-        Set<String> promoted = MirrorTopics.promotedNames(image, link.name());
-        Predicate<String> isSelected = LinkSpecs.selection(link);
-        return sourceTopics.stream()
-                .filter(name -> isSelected.test(name) && image.topic(name).isEmpty() && !promoted.contains(name))
+        return PromotionCheck.notMirrored(image, link, sourceTopics).stream()
                 .map(name -> new SkippedTopic(
                         name, "it is not mirrored yet; see chronik link status, or exclude it from the link"));
     }

@@ -79,9 +79,9 @@ final class LinkSupervisor implements AutoCloseable {
         if (!unforced.isEmpty()) {
             promotions.completeIfLossless(
                     () -> connect(link, () -> !promoting(link, true).isEmpty()), decisions, unforced);
-            // The node that waits for the promotion must get to see why it was cancelled.
-            nextRound = Countdown.ofMs(Math.max(intervalMs, 1_000));
         }
+        // The node that waits for the promotion must get to see its problems before a round clears them.
+        if (!forced.isEmpty() || !unforced.isEmpty()) nextRound = Countdown.ofMs(Math.max(intervalMs, 1_000));
     }
 
     private void round(LinkDecisions decisions) {

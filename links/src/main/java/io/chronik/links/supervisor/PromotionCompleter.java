@@ -9,6 +9,7 @@ import io.chronik.links.progress.PartitionProgress;
 import io.chronik.links.supervisor.LinkProblems.Job;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceProblem;
+import io.chronik.links.survey.SourceTopics;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.controller.links.MirrorTransitions;
@@ -18,16 +19,17 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 
 /// Ends the promotions that an operator has begun: it waits for the leaders to stop copying, copies group offsets and
 /// settings a last time, and compares both sides. All that it needs is in the metadata, so after a crash the next
@@ -81,11 +83,10 @@ final class PromotionCompleter {
         boolean responds = probed.byTopicId().values().stream()
                 .flatMap(List::stream)
                 .anyMatch(row -> row.sourceEndOffset() != PartitionProgress.UNKNOWN);
-        List<Mirror> replaced = responds ? copyWhatIsLeft(source, decisions, mirrors, settled) : List.of();
-        complete(
-                decisions,
-                mirrors,
-                mirror -> cutovers(settled.of(mirror), replaced.contains(mirror) ? List.of() : probed.of(mirror)));
+        Map<Mirror, List<Cutover>> cutovers = new HashMap<>();
+        for (Mirror mirror : mirrors) cutovers.put(mirror, cutovers(settled.of(mirror), probed.of(mirror)));
+        if (responds) readSourceOnce(source, decisions, cutovers, settled);
+        complete(decisions, mirrors, mirror -> cutovers.getOrDefault(mirror, List.of()));
     }
 
     private List<Problem> obstacles(
@@ -108,25 +109,56 @@ final class PromotionCompleter {
         return List.of();
     }
 
-    /// Returns the mirrors whose source topic turns out to be another one, so that its offsets say nothing about them.
-    private List<Mirror> copyWhatIsLeft(
-            Supplier<SourceConnection> connection, LinkDecisions decisions, List<Mirror> mirrors, Rows settled) {
-        List<Mirror> same = new ArrayList<>(mirrors);
+    /// Copies group offsets and settings a last time, and corrects `cutovers` with what the leaders cannot know.
+    private void readSourceOnce(
+            Supplier<SourceConnection> connection,
+            LinkDecisions decisions,
+            Map<Mirror, List<Cutover>> cutovers,
+            Rows settled) {
         try {
             SourceConnection source = connection.get();
             source.cancelWhen(Countdown.ofMs(FORCED_READ_MS)::isOver);
             Map<String, SourceTopic> topics = SourceFollower.readTopics(source, decisions);
-            same.removeIf(mirror -> !SourceFollower.isSameTopic(mirror, topics));
+            List<Mirror> same = cutovers.keySet().stream()
+                    .filter(mirror -> SourceFollower.isSameTopic(mirror, topics))
+                    .toList();
+            // The offsets of a topic that was created anew say nothing about the mirror.
+            cutovers.replaceAll((mirror, known) ->
+                    SourceFollower.isSameTopic(mirror, topics) ? known : cutovers(settled.of(mirror), List.of()));
             if (decisions.link().synced().contains(Link.Synced.GROUPS))
                 problems.set(Job.GROUPS, groups.copy(source, SourceFollower.ends(same, settled)));
+            for (Mirror mirror : same) {
+                SourceTopic topic = Objects.requireNonNull(topics.get(mirror.topic()));
+                cutovers.computeIfPresent(mirror, (_, known) -> withMissingPartitions(known, source, topic));
+            }
             follower.followSettings(source, decisions, topics);
+            problems.set(
+                    Job.PROMOTION,
+                    PromotionCheck.notMirrored(
+                                    decisions.cluster().metadata().image(), decisions.link(), topics.keySet())
+                            .stream()
+                            .map(topic ->
+                                    new Problem(topic, "It was never mirrored, so its records are only at the source."))
+                            .toList());
         } catch (SourceProblem | Failure | CancellationException _) {
             problems.setTexts(
-                    Job.GROUPS, List.of("Group offsets may not have been copied a last time before the promotion."));
+                    Job.PROMOTION,
+                    List.of("The source or a group coordinator did not respond during the promotion. Group offsets may"
+                            + " be out of date, and new topics and partitions may be missing."));
         }
-        return mirrors.stream()
-                .filter(Predicate.not(Set.copyOf(same)::contains))
-                .toList();
+    }
+
+    /// A mirror that is paused or has failed lacks the partitions that the source has added since.
+    private static List<Cutover> withMissingPartitions(
+            List<Cutover> known, SourceConnection source, SourceTopic topic) {
+        if (topic.partitions() <= known.size()) return known;
+        Map<TopicPartition, Long> ends = new SourceTopics(source).endOffsets(List.of(topic));
+        List<Cutover> all = new ArrayList<>(known);
+        while (all.size() < topic.partitions()) {
+            long end = ends.getOrDefault(new TopicPartition(topic.name(), all.size()), Cutover.UNKNOWN);
+            all.add(new Cutover(0, end, end, 0));
+        }
+        return all;
     }
 
     private Rows awaitSettled(List<Mirror> mirrors) {

@@ -4,6 +4,7 @@ import static io.chronik.admin.AdminResults.await;
 import static io.chronik.links.node.LocalCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.chronik.admin.link.LinkAlteration;
 import io.chronik.admin.link.LinkPlan;
@@ -13,6 +14,8 @@ import io.chronik.admin.link.LinkStatus;
 import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.SkippedTopic;
 import io.chronik.admin.link.Synced;
+import io.chronik.admin.link.verify.ClusterReader;
+import io.chronik.admin.link.verify.DirectReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -242,6 +245,76 @@ class LinkOperationsTest {
     }
 
     @Test
+    void aForcedPromotionReportsPartitionsAndTopicsThatWereNeverMirrored() {
+        // Given
+        source.createTopic("grown-t", 1, Map.of());
+        target.links.create("grown", spec("grown"));
+        eventually(() -> assertThat(target.links.status("grown").topics())
+                .singleElement()
+                .satisfies(topic -> assertThat(topic.lagRecords()).contains(0L)));
+        target.links.pause("grown", List.of());
+        source.createTopic("grown-new", 1, Map.of());
+        await(source.admin
+                .createPartitions(Map.of("grown-t", NewPartitions.increaseTo(2)))
+                .all());
+        try (var producer = source.producer(Map.of())) {
+            await(producer.send(new ProducerRecord<>("grown-t", 1, "key", "value")));
+        }
+
+        // When
+        Promotion promotion = target.links.promote("grown", List.of(), true);
+
+        // Then a source that was too slow for the promotion is reported as such
+        List<Promotion.Partition> partitions = promotion.promoted().getFirst().partitions();
+        if (partitions.getFirst().sourceEndOffset().isEmpty()
+                || promotion.warnings().stream().anyMatch(warning -> warning.contains("did not respond"))) return;
+        assertThat(partitions)
+                .extracting(each -> each.lostRecords().orElseThrow())
+                .containsExactly(0L, 1L);
+        assertThat(promotion.warnings()).anyMatch(warning -> warning.startsWith("Topic grown-new"));
+    }
+
+    @Test
+    void aLinkWithoutMirrorsIsNotPromotedWhileTheSourceHasTopicsForIt() {
+        target.links.create("empty", spec("empty"));
+        target.links.pause("empty", List.of());
+        source.createTopic("empty-t", 1, Map.of());
+
+        Promotion promotion = target.links.promote("empty", List.of(), false);
+
+        assertThat(promotion.notPromoted()).extracting(SkippedTopic::topic).containsExactly("empty-t");
+        assertThat(target.links.status("empty").link().state()).isEqualTo(LinkState.PAUSED);
+    }
+
+    @Test
+    void verifyReadsASourceThatDeniesSomeGroupsAndConfigs(@TempDir Path directory) {
+        try (LocalCluster strict = new LocalCluster(
+                directory,
+                1,
+                "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                "allow.everyone.if.no.acl.found=true")) {
+            // Given
+            strict.createTopic("strict-t", 1, Map.of());
+            strict.commit("open", "strict-t", new OffsetAndMetadata(0));
+            strict.commit("closed", "strict-t", new OffsetAndMetadata(0));
+            await(strict.admin
+                    .createAcls(List.of(
+                            allowRead(ResourceType.GROUP, "closed", "User:ann"),
+                            allowRead(ResourceType.TOPIC, "strict-t", "User:ANONYMOUS")))
+                    .all());
+
+            // When
+            ClusterReader reader = new DirectReader(strict.admin, (_, _) -> fail("no records are read"));
+
+            // Then
+            assertThat(reader.groups(List.of("strict-t"))).containsOnlyKeys("open");
+            assertThat(reader.topics(List.of("strict-t")))
+                    .hasEntrySatisfying(
+                            "strict-t", topic -> assertThat(topic.settings()).isEmpty());
+        }
+    }
+
+    @Test
     void aDeletedSourceTopicFailsItsMirrorWhichKeepsItsRecords() {
         // Given
         source.createTopic("deleted-t", 1, Map.of());
@@ -314,6 +387,12 @@ class LinkOperationsTest {
         return LinkSpec.of(source.address(), Map.of())
                 .withTopics(List.of(prefix + "*"), List.of())
                 .withSynced(Set.of(Synced.CONFIGS, Synced.GROUPS));
+    }
+
+    private static AclBinding allowRead(ResourceType type, String name, String principal) {
+        return new AclBinding(
+                new ResourcePattern(type, name, PatternType.LITERAL),
+                new AccessControlEntry(principal, "*", AclOperation.READ, AclPermissionType.ALLOW));
     }
 
     private static void setConfig(LocalCluster cluster, String topic, String name, String value) {

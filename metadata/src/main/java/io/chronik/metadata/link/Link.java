@@ -34,7 +34,7 @@ public record Link(
         ACTIVE,
         /// Nothing follows the source until the link is resumed.
         PAUSED,
-        /// The whole link was promoted. Nothing follows the source again.
+        /// The whole link was promoted. Only the offsets of groups that have not moved yet still follow.
         PROMOTED
     }
 
