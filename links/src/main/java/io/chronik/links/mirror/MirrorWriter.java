@@ -7,10 +7,8 @@ import io.chronik.replication.Partition;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Appends the source's batches to the partition, and limits how far the leader gets ahead of its disk and its
@@ -29,13 +27,6 @@ final class MirrorWriter {
     private volatile long copiedBytes;
     private volatile @Nullable String storageProblem;
 
-    /// Whether a gap has been passed that had no room for every abort marker.
-    private boolean owesMarkers;
-
-    /// The producers that were aborted in such a gap. If the source still has the marker of one, it ends nothing any
-    /// more, and its offset can take a marker that is owed.
-    private final Set<Long> abortedEarly = new HashSet<>();
-
     MirrorWriter(Partition partition, int leaderEpoch) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
@@ -49,33 +40,41 @@ final class MirrorWriter {
         return uncommittedBytes < MAX_UNCOMMITTED_BYTES && uncommitted.size() < MAX_UNCOMMITTED_APPENDS;
     }
 
-    /// Appends `batches` and a gap after them up to `endOffset`, or only some of the first. The transactions of the
-    /// `vanished` producers are aborted in the first gaps; see [MissingMarkers].
-    Optional<MirrorFailure> write(ByteBuffer batches, long endOffset, SequencedSet<Long> vanished) {
+    /// Appends `batches` and a gap after them up to `endOffset`, or only some of the first. The transactions that
+    /// have vanished from the source are aborted in the first gaps, or in the place of the source's markers.
+    Optional<MirrorFailure> write(ByteBuffer batches, long endOffset, MissingMarkers markers) {
         storageProblem = null;
+        SequencedSet<Long> vanished = markers.vanished();
         int written = 0;
         long expected = log().endOffset();
         for (int at = 0; !vanished.isEmpty(); at = SourceBatches.after(batches, at)) {
             long next = at < batches.limit() ? BatchHeader.baseOffset(batches, at) : endOffset;
-            boolean spare = at < batches.limit()
-                    && abortedEarly.remove(MissingMarkers.producerOf(batches, at))
-                    && BatchHeader.isControl(batches, at);
-            long freeEnd = spare ? next + 1 : next;
-            if (freeEnd > expected) {
+            long producerId = at < batches.limit() ? MissingMarkers.producerOf(batches, at) : -1;
+            boolean isMarker = producerId >= 0 && BatchHeader.isControl(batches, at);
+            if (next > expected || (isMarker && markers.areOwed())) {
                 Optional<MirrorFailure> failure = append(batches.slice(written, at - written), expected);
-                if (failure.isPresent() || log().endOffset() != expected || !abort(vanished, freeEnd)) return failure;
+                if (failure.isPresent() || log().endOffset() != expected || !abort(vanished, next)) return failure;
+                markers.onGapPassed();
+                if (isMarker && markers.areOwed() && !replaceMarker(producerId, next, vanished)) return failure;
                 written = log().endOffset() > next ? SourceBatches.after(batches, at) : at;
             }
             if (at == batches.limit()) break;
-            boolean returns = vanished.remove(MissingMarkers.producerOf(batches, at));
-            if (returns && owesMarkers && !BatchHeader.isControl(batches, at)) {
+            if (markers.areOwed() && vanished.contains(producerId)) {
                 return Optional.of(MirrorFailure.markerExpired(next));
             }
+            vanished.remove(producerId);
             expected = BatchHeader.lastOffset(batches, at) + 1;
         }
-        owesMarkers &= !vanished.isEmpty();
-        if (!owesMarkers) abortedEarly.clear();
         return append(batches.slice(written, batches.limit() - written), endOffset);
+    }
+
+    /// Writes an owed marker in the place of the source's marker at `offset`, unless that ends a transaction which
+    /// the source still has. A vanished producer's own marker is replaced too, because it may commit a later
+    /// transaction than the one that was copied. Returns false if a write failed.
+    private boolean replaceMarker(long producerId, long offset, SequencedSet<Long> vanished) {
+        if (vanished.contains(producerId)) vanished.addFirst(producerId);
+        else if (MissingMarkers.openTransactions(log()).containsKey(producerId)) return true;
+        return abort(vanished, offset + 1);
     }
 
     /// Writes as many markers as fit below `gapEndOffset`. Returns false if a write failed.
@@ -84,9 +83,8 @@ final class MirrorWriter {
             MirrorResult result = partition.abortInGap(vanished.getFirst(), leaderEpoch);
             if (result instanceof MirrorResult.StorageFailed(String message)) storageProblem = message;
             if (!(result instanceof MirrorResult.Done)) return false;
-            abortedEarly.add(vanished.removeFirst());
+            vanished.removeFirst();
         }
-        owesMarkers = !vanished.isEmpty();
         return true;
     }
 

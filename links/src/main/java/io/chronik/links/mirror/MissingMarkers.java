@@ -26,6 +26,9 @@ import java.util.TreeMap;
 /// - If none is, the copied records are aborted in the gap. Whether the source had aborted or superseded them, no
 ///   `read_committed` consumer can see them there any more.
 ///
+/// A gap can have fewer offsets than there are such transactions. The remaining markers are then *owed*. A new leader
+/// or a resumed mirror finds those again with [UnmarkedTransactions] and a search, before it appends anything.
+///
 /// Producer ids are the mirrored ones.
 final class MissingMarkers {
     private record Gap(long fromOffset, long toOffset) {}
@@ -35,8 +38,21 @@ final class MissingMarkers {
 
     private final SequencedSet<Long> vanished = new LinkedHashSet<>();
 
+    /// Whether a gap has been passed that had no room for the markers of all the `vanished`.
+    private boolean owed;
+
+    /// Whether the markers that an earlier leader owed have been found.
+    private boolean inherited;
+
     /// The search that is needed before `batches`, and a gap after them up to `endOffset`, may be appended to `log`.
     Optional<Search> searchBefore(ByteBuffer batches, long endOffset, LogView log) {
+        if (!inherited) {
+            Map<Long, Long> unmarked = new TreeMap<>(UnmarkedTransactions.among(openTransactions(log), log));
+            if (!unmarked.isEmpty()) {
+                return Optional.of(new Search(unmarked, Set.of(), new LinkedHashMap<>(), log.endOffset()));
+            }
+            inherited = true;
+        }
         if (!hasGap(batches, endOffset, log)) return Optional.empty();
         Map<Long, Long> open = openTransactions(log);
         Map<Long, Long> suspects = new TreeMap<>();
@@ -68,7 +84,7 @@ final class MissingMarkers {
     }
 
     /// The first offset of each open transaction, by producer.
-    private static Map<Long, Long> openTransactions(LogView log) {
+    static Map<Long, Long> openTransactions(LogView log) {
         Map<Long, Long> open = new TreeMap<>();
         for (ActiveProducer producer : log.producers()) {
             if (producer.transactionStart() >= 0) open.put(producer.producerId(), producer.transactionStart());
@@ -87,6 +103,16 @@ final class MissingMarkers {
     /// removes those that it has dealt with.
     SequencedSet<Long> vanished() {
         return vanished;
+    }
+
+    /// The caller has written as many markers as a gap had room for.
+    void onGapPassed() {
+        owed = !vanished.isEmpty();
+    }
+
+    /// Whether the marker of any of the [#vanished()] may have been in a gap that the mirror has passed.
+    boolean areOwed() {
+        return owed && !vanished.isEmpty();
     }
 
     /// Looks for a batch of each suspect transaction between its first offset and the mirror's end.
@@ -114,6 +140,8 @@ final class MissingMarkers {
                 if (next < mirrorEndOffset) return Optional.of(next);
             }
             searchedGaps = gaps;
+            owed = inherited ? areOwed() : !missing.isEmpty();
+            inherited = true;
             for (long producerId : missing.keySet()) vanished.add(producerId);
             endsNext.reversed().forEach((producerId, ends) -> {
                 if (!vanished.contains(producerId)) return;

@@ -183,7 +183,7 @@ public final class PartitionMirror {
         if (endOffset > log().endOffset()) {
             scan = markers.searchBefore(batches, endOffset, log()).orElse(null);
             if (scan != null) return problem;
-            problem = writer.write(batches, endOffset, markers.vanished());
+            problem = writer.write(batches, endOffset, markers);
             noteLastTimestamp(batches);
         }
         if (source.startOffset <= log().endOffset()) partition.onSourceStart(source.startOffset, leaderEpoch);

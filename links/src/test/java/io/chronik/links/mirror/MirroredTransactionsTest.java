@@ -161,25 +161,95 @@ class MirroredTransactionsTest {
         assertThat(one.committed()).containsExactly("1=b");
     }
 
-    @Test
-    void theMirrorStopsIfItCannotTellWhoseMarkerWasCompactedAway() throws IOException {
-        // Given
+    /// Two transactions are copied. The source aborts the second one, and compacts away both and the marker. The gap
+    /// has room for one marker, which the first one gets.
+    private void loseTheMarkerOfTheSecondTransaction() {
         source.writeInTransaction(1, "a");
-        source.writeInTransaction(2, "b");
+        source.writeInTransaction(2, "aborted");
         one.run();
         source.abort(2);
+        source.remove(0, 3);
+    }
+
+    @Test
+    void theMirrorStopsIfItCannotTellWhoseMarkerWasCompactedAwayAlsoWhenItIsResumed() throws IOException {
+        // Given
+        loseTheMarkerOfTheSecondTransaction();
         source.writeInTransaction(1, "a");
         source.writeInTransaction(2, "c");
         source.commit(1);
         source.commit(2);
-        source.remove(0, 3);
 
         // When
         MirrorFailure failure = one.runUntilStopped();
+        one.restartWithoutIndexes();
+        MirrorStep resumed = one.run();
+        one.promote();
 
         // Then
-        assertThat(failure.message()).contains("transaction marker");
         assertThat(one.committed()).isEmpty();
+        assertThat(failure.message()).contains("transaction marker");
+        assertThat(resumed).isEqualTo(new MirrorStep.Stopped(failure));
+    }
+
+    @Test
+    void aNewLeaderWritesTheMarkerThatItsPredecessorHadNoRoomFor() throws IOException {
+        // Given
+        loseTheMarkerOfTheSecondTransaction();
+        source.write("c");
+        one.run();
+        one.restartWithoutIndexes();
+
+        // When
+        source.commit(1);
+        source.writeInTransaction(2, "d");
+        source.commit(2);
+        one.run();
+
+        // Then
+        assertThat(one.committed()).containsExactly("3=c", "5=d");
+    }
+
+    @Test
+    void theCommitOfALaterTransactionThatWasCompactedAwayRevealsNothing() throws IOException {
+        // Given three transactions, and a gap of two offsets
+        for (int producer = 1; producer <= 3; producer++) source.writeInTransaction(producer, "aborted");
+        one.run();
+        source.abort(3);
+        source.writeInTransaction(3, "b");
+        source.commit(3);
+        source.abort(1);
+        source.abort(2);
+        source.write("b");
+        source.remove(0, 5);
+        source.maxBytes = 1;
+
+        // When
+        one.run();
+
+        // Then
+        assertThat(one.committed()).containsExactly("8=b");
+    }
+
+    @Test
+    void aNewLeaderContinuesATransactionThatTheSourceStillHasBehindAnotherOnesLostMarker() throws IOException {
+        // Given
+        source.writeInTransaction(1, "a");
+        source.writeInTransaction(2, "aborted");
+        one.run();
+        source.abort(2);
+        source.write("c");
+        source.remove(1, 3);
+        one.run();
+        one.restartWithoutIndexes();
+
+        // When
+        source.writeInTransaction(1, "d");
+        source.commit(1);
+        one.run();
+
+        // Then
+        assertThat(one.committed()).containsExactly("0=a", "3=c", "4=d");
     }
 
     @Test
