@@ -35,13 +35,22 @@ public final class ClosedPartitions {
         Path directory = directory(topicId, partition);
         long sizeBytes = 0;
         try {
-            for (String name : disk.list(directory)) sizeBytes += disk.size(directory.resolve(name));
+            for (String name : disk.list(directory)) sizeBytes += sizeOrZero(directory.resolve(name));
         } catch (NoSuchFileException purgedMeanwhile) {
             return 0;
         } catch (IOException e) {
             throw LogFailure.of("measuring " + directory, e);
         }
         return sizeBytes;
+    }
+
+    /// A log that is still closing can delete or rename a file at any time.
+    private long sizeOrZero(Path file) throws IOException {
+        try {
+            return disk.size(file);
+        } catch (NoSuchFileException gone) {
+            return 0;
+        }
     }
 
     /// Whether the partition is known to have had committed records.
