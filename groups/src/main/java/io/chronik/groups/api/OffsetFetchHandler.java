@@ -8,10 +8,12 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.coordinator.CoordinatorRequest;
 import io.chronik.server.coordinator.CoordinatorTopic;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.trash.TrashChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
@@ -27,6 +29,8 @@ import org.apache.kafka.common.requests.OffsetFetchResponse;
 /// name has no committed offset, which is not an error; an unknown topic id is one.
 record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, MetadataService metadata)
         implements ApiHandler {
+    private static final long CATCH_UP_MS = 2_000;
+
     @Override
     public void handle(ClientRequest request) {
         CoordinatorRequest call = new CoordinatorRequest(request);
@@ -39,7 +43,8 @@ record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadata
     private CompletableFuture<OffsetFetchResponse> fetch(CoordinatorRequest call, OffsetFetchRequest body) {
         List<CompletableFuture<OffsetFetchResponseGroup>> fetches = new ArrayList<>();
         for (OffsetFetchRequestGroup group : body.groups()) {
-            fetches.add(groups.whenOffsetsFollow(metadata.image(), group.groupId())
+            fetches.add(whenRestoresAreKnown(group)
+                    .thenCompose(_ -> groups.whenOffsetsFollow(metadata.image(), group.groupId()))
                     .thenCompose(_ -> fetchGroup(call, group, body.requireStable()))
                     .exceptionally(failure -> OffsetFetchResponse.groupError(
                             group, Errors.forException(CoordinatorRequest.causeOf(failure)), call.version())));
@@ -48,6 +53,22 @@ record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadata
                 .thenApply(_ -> new OffsetFetchResponse.Builder(
                                 fetches.stream().map(CompletableFuture::join).toList())
                         .build(call.version()));
+    }
+
+    /// A consumer can learn of a restored topic from another node before this one has. Told that there is no
+    /// offset, it would reset its position. So for an unknown topic, this node first catches up.
+    private CompletableFuture<?> whenRestoresAreKnown(OffsetFetchRequestGroup group) {
+        ClusterImage image = metadata.image();
+        boolean mayBeRestored = !image.trash().topics().isEmpty()
+                && !OffsetFetchRequest.requestAllOffsets(group)
+                && group.topics().stream()
+                        .anyMatch(topic -> !topic.name().isEmpty()
+                                && image.topic(topic.name()).isEmpty());
+        if (!mayBeRestored) return CompletableFuture.completedFuture(null);
+        return TrashChange.DECISION
+                .submit(metadata, new TrashChange.CatchUp())
+                .orTimeout(CATCH_UP_MS, TimeUnit.MILLISECONDS)
+                .handle((_, failure) -> failure == null);
     }
 
     private CompletableFuture<OffsetFetchResponseGroup> fetchGroup(

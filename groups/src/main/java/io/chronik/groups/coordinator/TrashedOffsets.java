@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
@@ -46,11 +47,7 @@ final class TrashedOffsets {
         synchronized (this) {
             boolean changed = next.trash() != image.trash();
             image = next;
-            if (changed) {
-                for (TopicPartition loaded : LibraryOffsets.runtime(library).activeCoordinators()) {
-                    var _ = move(loaded.partition());
-                }
-            }
+            if (changed) moveAll();
             waiting = nextImage;
             nextImage = new CompletableFuture<>();
         }
@@ -76,6 +73,16 @@ final class TrashedOffsets {
 
     synchronized void close() {
         nextImage.completeExceptionally(Errors.NOT_COORDINATOR.exception());
+    }
+
+    private void moveAll() {
+        try {
+            for (TopicPartition loaded : LibraryOffsets.runtime(library).activeCoordinators()) {
+                var _ = move(loaded.partition());
+            }
+        } catch (NotCoordinatorException shutDown) {
+            attempts.clear(); // The next coordinator catches up.
+        }
     }
 
     private CompletableFuture<Void> catchUp(String group) {

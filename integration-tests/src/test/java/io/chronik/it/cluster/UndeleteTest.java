@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -57,7 +58,8 @@ class UndeleteTest extends ClusterTestBase {
 
             // When the topic is deleted, the transactions end, and it is restored
             page.runAsShown("delete orders");
-            assertThat(Clients.get(admin.listTopics().names())).doesNotContain(ORDERS);
+            await("the topic is gone")
+                    .until(() -> !Clients.get(admin.listTopics().names()).contains(ORDERS));
             await("the offset is gone").until(() -> offsets().isEmpty());
             committing.commitTransaction();
             aborting.abortTransaction();
@@ -67,7 +69,8 @@ class UndeleteTest extends ClusterTestBase {
             long commandMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
 
             // Then
-            assertThat(offsets()).isEqualTo(Map.of(ORDERS, 42L));
+            await("the offsets are back")
+                    .untilAsserted(() -> assertThat(offsets()).isEqualTo(Map.of(ORDERS, 42L)));
             assertThat(committedValues(ORDERS)).containsExactlyInAnyOrderElementsOf(expected);
             System.out.printf(
                     "restore: the command took %d ms; all records were read after %d ms%n",
@@ -86,7 +89,8 @@ class UndeleteTest extends ClusterTestBase {
 
             // Then
             cluster.awaitInSync("orders-old");
-            assertThat(offsets()).isEqualTo(Map.of(ORDERS, 7L, "orders-old", 42L));
+            await("the offsets are back")
+                    .untilAsserted(() -> assertThat(offsets()).isEqualTo(Map.of(ORDERS, 7L, "orders-old", 42L)));
             assertThat(committedValues("orders-old")).containsExactlyInAnyOrderElementsOf(expected);
             assertThat(cluster.node(down).dataDir().resolve("quarantine")).isEmptyDirectory();
 
@@ -94,7 +98,8 @@ class UndeleteTest extends ClusterTestBase {
             page.run("protection=true");
             page.runAsShown("delete orders-old", 1);
             page.assertEveryCommandCovered();
-            assertThat(Clients.get(admin.listTopics().names())).containsExactly("orders-old");
+            await("only the protected topic is left")
+                    .until(() -> Clients.get(admin.listTopics().names()).equals(Set.of("orders-old")));
             await("the purged topic's offset is gone").until(() -> offsets().equals(Map.of("orders-old", 42L)));
             try (ExtensionClient client = new ExtensionClient(Map.of("bootstrap.servers", cluster.bootstrap()))) {
                 await("the trash is empty")

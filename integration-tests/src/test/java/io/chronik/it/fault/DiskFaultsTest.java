@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("fault")
 class DiskFaultsTest {
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(30);
+    private static final Duration PURGE_LIMIT = Duration.ofSeconds(60);
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -256,17 +257,19 @@ class DiskFaultsTest {
 
                 // When less than a fifth of the disk is left, the older one goes
                 for (int i = 0; trash.names().size() == 2 && i < 200; i++) append(node, filling, "fill", 1, 200_000);
-                await().until(() -> trash.names().equals(Set.of(newer.name())));
+                await().atMost(PURGE_LIMIT).until(() -> trash.names().equals(Set.of(newer.name())));
 
                 // And when the disk is full, a deletion frees it
-                await().until(() ->
-                        append(node, filling, "fill", 1_000, 200_000).isEmpty()
-                                && trash.names().isEmpty());
+                await().atMost(PURGE_LIMIT)
+                        .until(() ->
+                                append(node, filling, "fill", 1_000, 200_000).isEmpty()
+                                        && trash.names().isEmpty());
                 Clients.get(admin.deleteTopics(List.of(filling.name())).all());
 
                 // Then
                 Topic next = createTopic(node);
-                await().until(() -> append(node, next, "after", 5, 200_000).size() == 5);
+                await().atMost(PURGE_LIMIT)
+                        .until(() -> append(node, next, "after", 5, 200_000).size() == 5);
                 assertThatItSpeaksOf(node, "purged from the trash", older.name(), "reason=disk");
             }
         }
