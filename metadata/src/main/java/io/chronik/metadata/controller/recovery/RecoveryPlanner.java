@@ -1,14 +1,17 @@
 package io.chronik.metadata.controller.recovery;
 
 import io.chronik.base.Invariant;
+import io.chronik.metadata.BalancingCommand;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashCommand;
+import io.chronik.metadata.controller.balancing.BalancingTriggers;
 import io.chronik.metadata.controller.configs.ConfigAlteration;
 import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
@@ -74,14 +77,23 @@ public final class RecoveryPlanner {
                 .filter(id -> !survivors.containsKey(id))
                 .sorted()
                 .toList();
-        if (MetadataVersions.finalized(before) < MetadataVersions.OPERATIONS)
+        if (MetadataVersions.finalized(before) < MetadataVersions.OPERATIONS) {
             apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.OPERATIONS));
+            BalancingTriggers.onUpgrade(before, MetadataVersions.OPERATIONS).forEach(this::apply);
+        }
+        cancelBalancing();
         apply(new RecoveryCommand.RecordRecovery(options.generation(), options.nowMs(), lost));
         apply(new Command.AllocateProducerIds(-1, -1, before.nextProducerId() + PRODUCER_ID_SKIP));
         survivors.values().forEach(survivor -> register(survivor, index));
         new TreeMap<>(before.topicsByName()).values().forEach(this::recover);
         lost.forEach(this::remove);
         return new RecoveryPlan(image.at(index), partitions);
+    }
+
+    /// The balancer's work names lost nodes. The regrowth takes over the replication factors that were being changed.
+    private void cancelBalancing() {
+        apply(new BalancingCommand.SetRebalance(Rebalance.IDLE));
+        before.balancing().replicationFactors().keySet().forEach(id -> apply(new BalancingCommand.EndResize(id)));
     }
 
     /// With the id of the directory that was inspected, so that the node's own registration keeps it in its ISRs.

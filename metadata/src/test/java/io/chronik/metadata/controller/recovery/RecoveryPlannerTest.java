@@ -2,10 +2,13 @@ package io.chronik.metadata.controller.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.BalancingCommand;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.Images;
+import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
 import java.util.List;
 import java.util.Map;
@@ -108,6 +111,36 @@ class RecoveryPlannerTest {
 
         // Then
         assertThat(plan.image().recovery().replicationFactors()).isEmpty();
+    }
+
+    @Test
+    void aClusterOfAnEarlierReleaseGetsNoAutomaticMoves() {
+        assertThat(recoveredFrom(MetadataVersions.SECURITY).configOf(ClusterImage.ALL_NODES))
+                .containsEntry(BalancerSettings.ENABLE, "false");
+        assertThat(recoveredFrom(MetadataVersions.OPERATIONS).configOf(ClusterImage.ALL_NODES))
+                .doesNotContainKey(BalancerSettings.ENABLE);
+    }
+
+    private static ClusterImage recoveredFrom(short metadataVersion) {
+        ClusterImage before = cluster(List.of(1, 2, 3), List.of(1, 2, 3))
+                .apply(new Command.SetFeature(MetadataVersions.FEATURE, metadataVersion));
+        return plan(before, survivor(1, 7, 10)).image();
+    }
+
+    @Test
+    void theRegrowthReplacesAPendingChangeOfTheReplicationFactor() {
+        // Given
+        ClusterImage before = cluster(List.of(1), List.of(1))
+                .apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.OPERATIONS))
+                .apply(new BalancingCommand.BeginResize(TOPIC, 3));
+
+        // When
+        RecoveryPlan plan =
+                RecoveryPlanner.plan(before, List.of(survivor(1, 7, 10)), new RecoveryPlanner.Options(1, 0, 2));
+
+        // Then
+        assertThat(plan.image().recovery().replicationFactors()).containsEntry(TOPIC, 2);
+        assertThat(plan.image().balancing().isActive()).isFalse();
     }
 
     @ParameterizedTest
