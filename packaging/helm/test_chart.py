@@ -132,6 +132,7 @@ class ChartTest(unittest.TestCase):
         mistakes = [
             ({"replicas": 2}, "use 1, or 3 and more"),
             ({"replica": 3}, "replica"),
+            ({"replicas": 4, "drainedNodes": [3]}, "drainedNodes lists node 3"),
             ({"storage": {"size": "20GB"}}, "size"),
             ({"auth": {"secretName": "admin"}}, "set tls.secretName"),
             ({"external": BALANCERS}, "external.allowInsecure"),

@@ -9,6 +9,12 @@
 {{- if eq $replicas 2 -}}
 {{- fail "replicas is 2, so the loss of either node would stop the cluster; use 1, or 3 and more" -}}
 {{- end -}}
+{{- /* An entry that is left over would let a later scale-down stop that node without a drain. */ -}}
+{{- range .Values.drainedNodes -}}
+{{- if lt (int .) $replicas -}}
+{{- fail (printf "drainedNodes lists node %d, which replicas=%d would run; remove it from the list, or lower replicas" (int .) $replicas) -}}
+{{- end -}}
+{{- end -}}
 {{- if and (or .Values.auth.secretName .Values.tls.internalSecretName) (not .Values.tls.secretName) -}}
 {{- fail "auth.secretName and tls.internalSecretName need TLS; set tls.secretName" -}}
 {{- end -}}
