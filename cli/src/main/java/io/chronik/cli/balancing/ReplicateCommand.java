@@ -70,7 +70,9 @@ public final class ReplicateCommand extends ClientCommand {
     private void print(Result result, PrintWriter out) {
         if (result.status.equals("moving")) out.println("started; see `chronik cluster rebalance --status`");
         if (result.status.equals("done") && !result.topics.isEmpty()) {
-            out.println(result.topics.size() + " topics now have " + replicationFactor + " replicas");
+            String subject =
+                    result.topics.size() == 1 ? "1 topic now has " : result.topics.size() + " topics now have ";
+            out.println(subject + replicationFactor + " replicas");
         }
         result.notes.forEach(note -> out.println("note: " + note));
     }

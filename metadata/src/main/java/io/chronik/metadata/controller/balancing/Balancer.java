@@ -124,10 +124,10 @@ public final class Balancer {
             if (!before.moves().isEmpty()) lastMovingMs = nowMs;
             if (moves.revertStranded()) waiting.clear();
             if (trigger == Trigger.NONE) moves.revert(move -> !move.isResize());
+            else if (isReliefDue(disks(), nowMs) && moves.revertStalled()) waiting.clear();
             Resizes resizes = Resizes.step(image, disks(), settings, moves);
             // Each of these changes the partitions, so the rebalance goes on in the next step, on the new image.
-            boolean isFree = moves.commands().isEmpty()
-                    && image.balancing().replicationFactors().isEmpty();
+            boolean isFree = moves.commands().isEmpty() && resizes.commands().isEmpty();
             boolean finished = trigger != Trigger.NONE && isFree && isSettled(trigger) && advance(trigger);
             if (manual != null) manual.onAssigned(moves.assigned());
 
@@ -155,8 +155,9 @@ public final class Balancer {
 
         /// Starts the next moves, and returns whether the rebalance is complete.
         private boolean advance(Trigger trigger) {
-            boolean equalize =
-                    trigger != Trigger.DISK && Obstacles.toEqualizing(image).isEmpty();
+            boolean equalize = trigger != Trigger.DISK
+                    && image.balancing().replicationFactors().isEmpty()
+                    && Obstacles.toEqualizing(image).isEmpty();
             boolean relieve = isReliefDue(disks(), nowMs);
             if (relieve) waiting.clear();
             if (waiting.isEmpty()) {

@@ -155,11 +155,12 @@ public final class BalancingDecisions {
         for (Move move : moves) {
             admission.admitMove(move.key().in(image).orElseThrow(), PartitionImage.fresh(move.to(), move.to()));
         }
-        long neededBytes = moves.stream().mapToLong(Move::copiedBytes).sum();
-        long usableBytes = disks.usableBytes(Obstacles.takers(image)).orElse(Long.MAX_VALUE);
-        if (neededBytes > usableBytes) {
-            throw new PolicyViolationException("The new replicas need " + (neededBytes >> 20)
-                    + " MiB, but the nodes' disks have only " + (usableBytes >> 20)
+        for (Move move : moves) move.added().forEach(node -> disks.reserve(node, move.sizeBytes()));
+        for (int node : new TreeSet<>(Obstacles.takers(image))) {
+            DiskReport disk = disks.of(node).orElse(null);
+            if (disk == null || disks.reservedBytes(node) <= disk.usableBytes()) continue;
+            throw new PolicyViolationException("The new replicas need " + (disks.reservedBytes(node) >> 20)
+                    + " MiB on the disk of node " + node + ", which has only " + (disk.usableBytes() >> 20)
                     + " MiB free. Add disk space, or lower the retention first.");
         }
     }

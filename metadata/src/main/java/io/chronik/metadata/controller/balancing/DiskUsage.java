@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -88,13 +87,9 @@ public final class DiskUsage {
         return (double) plannedBytes(report) / Math.max(1, report.totalBytes());
     }
 
-    /// The free space of all file systems. Empty until every one of `nodes` has reported.
-    OptionalLong usableBytes(List<Integer> nodes) {
-        if (!reports.keySet().containsAll(nodes)) return OptionalLong.empty();
-        Map<String, Long> usable = new HashMap<>();
-        reports.values().forEach(report -> usable.put(report.fileSystem(), report.usableBytes()));
-        return OptionalLong.of(
-                usable.values().stream().mapToLong(bytes -> bytes).sum());
+    /// The space that is reserved on the disk of a node that has reported.
+    long reservedBytes(int node) {
+        return reservedBytes.getOrDefault(of(node).orElseThrow().fileSystem(), 0L);
     }
 
     boolean isShared(int one, int other) {

@@ -80,6 +80,13 @@ final class RunningMoves {
         return revert(move -> !takeReplicas(move.added()));
     }
 
+    /// A move cannot complete while a replica that stays is down. It is kept through a restart of that node, but must
+    /// not hold up the moves off a filling disk. Returns whether there was one.
+    boolean revertStalled() {
+        return revert(move -> move.to().stream()
+                .anyMatch(node -> image.node(node).filter(NodeImage::mayLead).isEmpty()));
+    }
+
     /// Gives the partitions of the `chosen` moves their original replicas back, if one of those can lead.
     boolean revert(Predicate<Move> chosen) {
         return running.removeIf(move -> chosen.test(move)

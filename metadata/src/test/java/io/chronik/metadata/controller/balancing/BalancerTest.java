@@ -268,6 +268,63 @@ class BalancerTest {
     }
 
     @Test
+    void aChangeOfTheReplicationFactorThatWaitsForANodeDoesNotHoldUpAFillingDisk() {
+        // Given
+        TestCluster disks = new TestCluster(3);
+        disks.topic("logs", Collections.nCopies(12, List.of(1)));
+        disks.apply(disks.decisions().resize(List.of("logs"), 3, 0).commands());
+        disks.fence(3);
+
+        // When
+        fillFirstDisk(disks);
+
+        // Then
+        assertThat(disks.replicaCounts()).containsExactly(5, 7, 0);
+        assertThat(disks.image.balancing().replicationFactors()).hasSize(1);
+    }
+
+    @Test
+    void aMoveThatWaitsForANodeDoesNotHoldUpAFillingDisk() {
+        // Given a move that cannot complete, because a replica that stays is down
+        TestCluster disks = new TestCluster(3);
+        disks.topic("logs", Collections.nCopies(12, List.of(1)));
+        disks.topic("other", List.of(List.of(2, 3)));
+        disks.join(4, null);
+        disks.apply(disks.decisions().resize(List.of("other"), 3, 0).commands());
+        disks.stepUntilMoving();
+        disks.fence(3);
+        disks.run(10);
+        assertThat(disks.moves()).hasSize(1);
+
+        // When
+        fillFirstDisk(disks);
+
+        // Then
+        assertThat(disks.replicaCounts().getFirst()).isEqualTo(5);
+    }
+
+    /// Node 1 has 60 GiB of other files, and each replica has 2 GiB.
+    private static void fillFirstDisk(TestCluster disks) {
+        for (int second = 0; second < 100; second++) {
+            disks.reportDisks(_ -> 2 * GIB, node -> node == 1 ? 60 : 0);
+            disks.run(1);
+        }
+    }
+
+    @Test
+    void aHigherReplicationFactorMustFitOnEachDisk() {
+        // Given 24 GiB of records, and free space that suffices only in sum
+        TestCluster grown = new TestCluster(3);
+        grown.topic("logs", Collections.nCopies(12, List.of(1)));
+        grown.reportDisks(_ -> 2 * GIB, node -> node == 3 ? 80 : 0);
+
+        // Then
+        assertThatThrownBy(() -> grown.decisions().resize(List.of("logs"), 3, 0))
+                .hasMessageContaining("need 24576 MiB on the disk of node 3, which has only 20480 MiB free");
+        assertThat(grown.decisions().resize(List.of("logs"), 2, 0).commands()).isNotEmpty();
+    }
+
+    @Test
     void nothingMovesToADiskThatWouldBeTooFull() {
         TestCluster disks = new TestCluster(2);
         disks.topic("logs", Collections.nCopies(2, List.of(1)));
