@@ -14,11 +14,16 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/// A `read_committed` consumer group that keeps every order that it gets, including duplicates.
+/// A `read_committed` consumer group that keeps every record that it gets, including duplicates.
 final class BillingGroup {
     static final String NAME = "billing";
 
+    private final String topic;
     private final List<Entry> received = new ArrayList<>();
+
+    BillingGroup(String topic) {
+        this.topic = topic;
+    }
 
     /// Joins the group, consumes until `isDone`, commits and leaves. It fails after two minutes.
     void consume(Node cluster, BooleanSupplier isDone) {
@@ -26,9 +31,9 @@ final class BillingGroup {
         Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
         try (KafkaConsumer<String, String> consumer = Clients.consumer(
                 cluster, "group.id", NAME, "isolation.level", TopicContents.COMMITTED, "max.poll.records", 7)) {
-            consumer.subscribe(List.of(ShopLoad.ORDERS));
+            consumer.subscribe(List.of(topic));
             while (!isDone.getAsBoolean()) {
-                if (System.nanoTime() > deadlineNs) throw new AssertionError("only " + count() + " orders came");
+                if (System.nanoTime() > deadlineNs) throw new AssertionError("only " + count() + " records came");
                 var records = consumer.poll(Duration.ofMillis(100));
                 records.forEach(record -> received.add(Entry.of(record)));
                 next.putAll(records.nextOffsets()); // With the leader epochs of this cluster.

@@ -49,6 +49,7 @@ class DisasterRecoveryTest {
     private final SecuredPrimary primary = new SecuredPrimary(directory);
     private final LinkCommands atStandby = new LinkCommands(standby);
     private final LinkCommands atPrimary = new LinkCommands(primary.commandOptions());
+    private final BillingGroup billing = new BillingGroup(PAYMENTS);
     private final ManualPage page = ManualPage.of("migration.md", directory)
             .replace("-b primary-1:9092", primary.commandOptions())
             .replace("primary-1:9092", primary.bootstrap())
@@ -170,6 +171,8 @@ class DisasterRecoveryTest {
         transact(producer, "declined").abortTransaction();
         transact(producer, "pending");
         awaitEnd(PAYMENTS, 5);
+        billing.consume(primary, () -> billing.count() == 1);
+        atStandby.run("link verify primary --topics payments").expectSuccess();
         assertThat(atStandby.run("link promote primary --topics payments").err())
                 .contains("open transaction");
         primary.process().kill();
@@ -185,7 +188,7 @@ class DisasterRecoveryTest {
             moved.initTransactions();
             transact(moved, "after the failover").commitTransaction();
         }
-        await("the commit").until(() -> values(standby, PAYMENTS).size() > 1);
+        billing.consume(standby, () -> billing.count() >= 2);
         assertThat(values(standby, PAYMENTS)).containsExactly("paid", "after the failover");
     }
 
@@ -224,6 +227,8 @@ class DisasterRecoveryTest {
         TopicContents.assertMirrored(standby, primary, PAYMENTS);
         produce(primary, PAYMENTS, "after the failback");
         assertThat(values(primary, PAYMENTS)).containsExactly("paid", "after the failover", "after the failback");
+        billing.consume(primary, () -> billing.count() >= 3);
+        assertThat(billing.received()).map(TopicContents.Entry::value).isEqualTo(values(primary, PAYMENTS));
         page.exempt(" old", "KafkaMigrationTest runs it").assertEveryCommandCovered();
     }
 

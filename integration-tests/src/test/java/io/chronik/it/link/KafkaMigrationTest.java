@@ -31,7 +31,7 @@ class KafkaMigrationTest {
 
     private final Path directory = TempDirs.create("chronik-it-migration");
     private final ShopLoad.Outcomes outcomes = new ShopLoad.Outcomes();
-    private final BillingGroup billing = new BillingGroup();
+    private final BillingGroup billing = new BillingGroup(ORDERS);
 
     @Test
     void aRunningKafkaMovesWithItsOffsets() throws IOException {
@@ -83,7 +83,9 @@ class KafkaMigrationTest {
                 "old", CLICKS, topic -> topic.at("/partitions/0/endOffset").asLong() > 7);
         deleteClicks(kafka, 7);
         chronik.awaitTopic("old", ORDERS, topic -> topic.has("lagRecords") && topic.has("lagSeconds"));
-        page.runAsShown("chronik link status old");
+        await("a status without passing problems")
+                .atMost(LONG)
+                .untilAsserted(() -> page.runAsShown("chronik link status old"));
         page.run("chronik link pause old");
         page.runAsShown("chronik link verify old");
 

@@ -42,7 +42,7 @@ class MigrationUnderLoadTest {
 
     private final Path directory = TempDirs.create("chronik-it-migration");
     private final ShopLoad.Outcomes outcomes = new ShopLoad.Outcomes();
-    private final BillingGroup billing = new BillingGroup();
+    private final BillingGroup billing = new BillingGroup(ORDERS);
     private final long startNs = System.nanoTime();
 
     @Test
@@ -103,8 +103,10 @@ class MigrationUnderLoadTest {
         kafka.broker(id).kill();
         awaitOrders();
         kafka.broker(id).start();
-        chronik.start(List.of(id)).awaitHealthy(NODES);
+        var ready = chronik.node(id).launch();
+        await("node " + id, () -> ready.getNow(false));
         kafka.awaitHealthy();
+        chronik.awaitHealthy(NODES);
         awaitOrders();
         report("killed and restarted Kafka broker %d and Chronik node %d", id, id);
     }
