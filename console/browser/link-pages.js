@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chronik, startOtherCluster } from "./stage.js";
 
-export function testLinkPages({ page, dialog, open, see, button, fill, cells, confirm, look }) {
+export function testLinkPages({ dialog, open, see, button, fill, cells, confirm, look }) {
   test("a link is tried, created, paused, promoted and deleted", async () => {
     const source = startOtherCluster();
     chronik(`produce moved -b ${source.address}`, "one\ntwo\n");

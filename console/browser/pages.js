@@ -260,7 +260,7 @@ test("JSON folds by keyboard, and deep JSON is shown too", async () => {
 });
 
 testSchemaPages({ page, dialog, open, see, button, fill, cells, confirm, ask, look, MARKUP });
-testLinkPages({ page, dialog, open, see, button, fill, cells, confirm, look });
+testLinkPages({ dialog, open, see, button, fill, cells, confirm, look });
 
 test("groups of any name open, and their commands keep them one word", async () => {
   for (const group of ["..", "-", `${MARKUP} a/b?c#d%2F+'$(echo)"\n東京`]) {

@@ -1,6 +1,5 @@
 package io.chronik.it.link;
 
-import static io.chronik.it.cluster.ClusterProcess.await;
 import static io.chronik.it.link.TopicContents.COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
