@@ -4,9 +4,13 @@ import io.chronik.base.Lane;
 import io.chronik.server.config.HostPort;
 import io.chronik.server.membership.StaticBootstrap.PeerState;
 import io.chronik.server.quorum.QuorumId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -26,6 +30,7 @@ public final class RecoveryFence {
     private final Predicate<HostPort> mayContact;
     private final CompletableFuture<Sighting> superseded = new CompletableFuture<>();
     private final CompletableFuture<Sighting> rival = new CompletableFuture<>();
+    private final Set<HostPort> confirmed = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
     public RecoveryFence(QuorumId own, ClusterDiscovery.Query query, Predicate<HostPort> mayContact) {
@@ -62,15 +67,21 @@ public final class RecoveryFence {
     private boolean onMember(HostPort address, QuorumId quorum) {
         if (quorum.supersedes(own)) superseded.complete(new Sighting(address, quorum));
         if (quorum.rivals(own)) rival.complete(new Sighting(address, quorum));
+        if (quorum.equals(own)) confirmed.add(address);
         return quorum.equals(own);
     }
 
-    /// Keeps asking the nodes that are `missing` from the cluster. A healthy cluster has none.
-    public void watch(Lane lane, Supplier<Collection<HostPort>> missing) {
+    /// Keeps asking the nodes that are `missing` from the cluster. A healthy cluster has none. Also asks each of the
+    /// `registered` nodes until it has responded once, because an old majority that has just started would serve
+    /// clients for a session timeout before it misses a recovered node.
+    public void watch(Lane lane, Supplier<Collection<HostPort>> registered, Supplier<Collection<HostPort>> missing) {
         if (stopped || superseded.isDone()) return;
         lane.after(WATCH_MS, () -> {
             if (stopped) return;
-            var _ = askAll(missing.get()).thenRun(() -> watch(lane, missing));
+            List<HostPort> targets = new ArrayList<>(registered.get());
+            targets.removeAll(confirmed);
+            targets.addAll(missing.get());
+            var _ = askAll(targets).thenRun(() -> watch(lane, registered, missing));
         });
     }
 

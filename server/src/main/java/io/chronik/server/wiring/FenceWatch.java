@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 
@@ -59,9 +60,12 @@ final class FenceWatch implements AutoCloseable {
         return identity;
     }
 
-    /// From now on asks the nodes that are missing. Fails [NodeResources#fenced] when this node must stop.
+    /// From now on asks the nodes that are new or missing. Fails [NodeResources#fenced] when this node must stop.
     void watch(MetadataQuorum quorum, String listener) {
-        fence.watch(resources.lanes().lane("recovery fence"), () -> missing(quorum, listener));
+        fence.watch(
+                resources.lanes().lane("recovery fence"),
+                () -> registered(quorum, listener, _ -> true),
+                () -> missing(quorum, listener));
         var _ = fence.superseded()
                 .thenAcceptAsync(
                         sighting -> resources.fenced().completeExceptionally(onSuperseded(sighting)),
@@ -70,16 +74,19 @@ final class FenceWatch implements AutoCloseable {
 
     private Collection<HostPort> missing(MetadataQuorum quorum, String listener) {
         boolean isAlone = quorum.missingController().isPresent();
-        Set<HostPort> missing = new LinkedHashSet<>();
-        for (NodeImage node : quorum.image().current().nodes().values()) {
-            if (!isAlone && !node.fenced()) continue;
-            NodeAddress.registered(node, listener).flatMap(addresses::route).ifPresent(missing::add);
-        }
+        Set<HostPort> missing = new LinkedHashSet<>(registered(quorum, listener, node -> isAlone || node.fenced()));
         if (isAlone) {
             missing.addAll(configured());
             missing.addAll(quorum.contacted());
         }
         return missing;
+    }
+
+    private List<HostPort> registered(MetadataQuorum quorum, String listener, Predicate<NodeImage> wanted) {
+        return quorum.image().current().nodes().values().stream()
+                .filter(wanted)
+                .flatMap(node -> NodeAddress.registered(node, listener).flatMap(addresses::route).stream())
+                .toList();
     }
 
     private List<HostPort> configured() {
