@@ -33,7 +33,7 @@ public final class AclSync {
         Set<AclBinding> wanted = wanted(source, admins, problems);
 
         List<AclBinding> added = sortedWithout(wanted, present);
-        List<AclBinding> removed = sortedWithout(tracked, wanted);
+        List<AclBinding> removed = sortedWithout(tracked, wanted).reversed();
         if (admins.loseAccessWithout(removed, added)) {
             removed = removed.stream()
                     .filter(acl -> !AdminAccess.isOnCluster(acl))
@@ -77,7 +77,7 @@ public final class AclSync {
         return wanted;
     }
 
-    /// DENY comes first, so that no prefix of the commands allows more than all of them.
+    /// DENY comes first. Adding in this order, and removing in the reverse, never leaves an ALLOW without its DENY.
     private static List<AclBinding> sortedWithout(Set<AclBinding> acls, Set<AclBinding> others) {
         return acls.stream()
                 .filter(acl -> !others.contains(acl))

@@ -5,7 +5,9 @@ import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
 import static org.apache.kafka.common.acl.AclPermissionType.DENY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.Command;
 import io.chronik.metadata.SecurityCommand;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,6 +40,25 @@ class SecuritySyncTest {
         follow();
 
         assertThat(cluster.image.security().acls()).containsExactly(local);
+    }
+
+    @Test
+    void aDenyIsAddedFirstAndRemovedLast() {
+        AclBinding deny = acl(ResourceType.TOPIC, "orders", "eve", DENY);
+        List<AclBinding> many = new ArrayList<>(List.of(deny));
+        for (int i = 0; i < SecurityCommand.MAX_ACLS; i++) many.add(acl(ResourceType.TOPIC, "t" + i, "*", ALLOW));
+
+        for (List<AclBinding> source : List.of(many, List.<AclBinding>of())) {
+            for (Command command : AclSync.follow(cluster.image, NAME, source, cluster.settings)
+                    .commands()) {
+                cluster.apply(List.of(command));
+                var acls = cluster.image.security().acls();
+                assertThat(acls.isEmpty() || acls.contains(deny))
+                        .as("no ALLOW is without the DENY")
+                        .isTrue();
+            }
+            assertThat(cluster.image.security().acls()).hasSameSizeAs(source);
+        }
     }
 
     @Test
