@@ -19,6 +19,9 @@ public final class TopicPatterns {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9._-]+");
     private static final Pattern WITH_WILDCARDS = Pattern.compile("[a-zA-Z0-9._*?-]+");
     private static final Pattern REPETITION = Pattern.compile("\\{(\\d*),?(\\d*)\\}");
+    /// The end of a group, a repetition, or a quotation, which can be empty and follow either.
+    private static final List<String> COMPOUND_ENDS = List.of(")", "}", "*", "+", "?", "\\E");
+
     private static final int MAX_PATTERNS = 5_000;
     private static final int MAX_EXPRESSIONS = 100;
     private static final int MAX_PATTERN_CHARS = 10_000;
@@ -86,16 +89,19 @@ public final class TopicPatterns {
         }
     }
 
-    /// An upper bound, as if all repetitions were nested.
+    /// An upper bound. Repeating one character or class adds to the size. Any other repetition is taken to enclose
+    /// the whole pattern.
     private static double expandedChars(String pattern) {
         double chars = pattern.length();
+        double copies = 1;
         for (var repetition = REPETITION.matcher(pattern); repetition.find(); ) {
-            chars *= Math.max(
-                    1,
-                    Math.max(
-                            Double.parseDouble("0" + repetition.group(1)),
-                            Double.parseDouble("0" + repetition.group(2))));
+            double count = Math.max(
+                    Double.parseDouble("0" + repetition.group(1)), Double.parseDouble("0" + repetition.group(2)));
+            int at = repetition.start();
+            if (COMPOUND_ENDS.stream().anyMatch(end -> pattern.startsWith(end, at - end.length())))
+                copies *= Math.max(1, count);
+            else chars += count;
         }
-        return chars;
+        return chars * copies;
     }
 }

@@ -41,8 +41,16 @@ class TopicPatternsTest {
         assertThat(none.matches("orders")).isFalse();
     }
 
+    @Test
+    void repetitionsThatAreNotNestedDoNotMultiply() {
+        String uuid = "[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}";
+
+        assertThat(new TopicPatterns(List.of(uuid)).matches("123e4567-e89b-12d3-a456-426614174000"))
+                .isTrue();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"", "orders(", "((a{1000}){1000}){1000}"})
+    @ValueSource(strings = {"", "orders(", "((a{1000}){1000}){1000}", "(a{1000})\\Q\\E{1000}"})
     void anInvalidPatternIsRejected(String pattern) {
         assertThatThrownBy(() -> new TopicPatterns(List.of(pattern)))
                 .isInstanceOf(InvalidRequestException.class)
