@@ -10,8 +10,10 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.ClientResponse;
@@ -155,19 +157,19 @@ public final class SourceClient implements AutoCloseable {
 
     /// The brokers, and the leaders of `topics`, from the first bootstrap address that responds. Blocks.
     ///
-    /// @throws SourceFailure if none responds within `timeoutMs`
+    /// @throws SourceFailure with the cause for each address, if none responds within `timeoutMs`
     public MetadataResponse metadata(List<String> topics, long timeoutMs) {
         List<HostPort> addresses = source.addresses();
-        SourceFailure first = null;
+        Set<String> causes = new LinkedHashSet<>();
         for (HostPort address : addresses) {
             try {
                 var request = new MetadataRequest.Builder(topics, false);
                 return (MetadataResponse) call(address, request, Math.max(1, timeoutMs / addresses.size()));
             } catch (SourceFailure failure) {
-                if (first == null) first = failure;
+                causes.add(requireNonNull(failure.getMessage()));
             }
         }
-        throw requireNonNull(first);
+        throw new SourceFailure(String.join(". Also, ", causes));
     }
 
     /// Sends one request and waits for the response. Its records stay valid.

@@ -20,6 +20,7 @@ import io.chronik.server.feature.Features;
 import io.chronik.server.tls.TestCa;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -126,6 +127,20 @@ class SourceClientTest {
                 .isInstanceOf(SourceFailure.class)
                 .hasMessageContaining("rejected the link's credentials (SASL_SSL, PLAIN as admin)")
                 .hasMessageNotContaining("wrong-secret");
+    }
+
+    @Test
+    void anUnreachableFirstAddressDoesNotHideRejectedCredentials() throws Exception {
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            SourceConfig config = SourceConfig.of(
+                    "127.0.0.1:" + notListening.getLocalPort() + ",localhost:"
+                            + node.ports().get("SASL_SSL"),
+                    sasl("PLAIN", "admin", "wrong-secret"));
+
+            assertThatThrownBy(() -> brokers(config))
+                    .hasMessageContainingAll("is unreachable", "rejected the link's credentials");
+        }
     }
 
     @Test
