@@ -340,9 +340,10 @@ public final class Partition {
         record StorageFailed(String message) implements DeleteRecordsResult {}
     }
 
-    /// Applies retention, and returns the bytes freed.
+    /// Applies retention, and returns the bytes freed. It waits for the first assignment, which tells whether the
+    /// partition is a mirror.
     public long deleteOldSegments() {
-        if (replica.isClosed()) return 0;
+        if (replica.isClosed() || replica.assignment().equals(Assignment.NONE)) return 0;
         long freed = replica.log.deleteOldSegments(replica.highWatermark(), replica.wallClock.retentionNowMs());
         replica.publish();
         return freed;

@@ -152,6 +152,24 @@ class MirroredBatchesTest {
     }
 
     @Test
+    void retentionWaitsUntilTheReplicaKnowsWhetherItIsAMirror() throws IOException {
+        // Given records that are far older than retention.ms
+        OneMirror mirror = new OneMirror(source, TestSettings.segmentBytes(100));
+        source.maxBytes = 1;
+        for (String value : "a b c".split(" ", -1)) source.write(value);
+        mirror.run();
+        mirror.restartUnassigned();
+
+        // When
+        mirror.partition.deleteOldSegments();
+
+        // Then
+        assertThat(mirror.uncommitted()).containsExactly("0=a", "1=b", "2=c");
+        mirror.promote();
+        assertThat(mirror.partition.deleteOldSegments()).isPositive();
+    }
+
+    @Test
     void aBatchThatBeginsBelowTheEndIsCopiedFromThereOn() throws IOException {
         // Given a source that forms its batches anew
         var a = Batches.record(1, "k", "a");

@@ -63,12 +63,25 @@ final class OneMirror {
     }
 
     private Partition open() {
+        Partition opened = openUnassigned(0);
+        opened.assign(assignment());
+        return opened;
+    }
+
+    /// Kills the process, and opens the replica again as it is before the metadata has reached it.
+    void restartUnassigned() {
+        long highWatermark = partition.view().highWatermark();
+        disk.kill();
+        syncer = new ManualSyncer();
+        lane.events.clear();
+        partition = openUnassigned(highWatermark);
+    }
+
+    private Partition openUnassigned(long highWatermark) {
         try {
             logs.begin();
             PartitionLog log = logs.open(id, settings);
-            Partition opened = new Partition(id, 1, lane, () -> NOW_MS, log, syncer, new NoPeers(), 1, 1_000, 0);
-            opened.assign(assignment());
-            return opened;
+            return new Partition(id, 1, lane, () -> NOW_MS, log, syncer, new NoPeers(), 1, 1_000, highWatermark);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
