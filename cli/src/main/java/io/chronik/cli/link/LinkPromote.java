@@ -49,7 +49,9 @@ final class LinkPromote extends LinkClientCommand {
 
     @Override
     int run(LinkClient links) {
-        Promotion promotion = promote(links);
+        long startNs = System.nanoTime();
+        Promotion promotion = PromotionAttempts.repeat(
+                () -> links.promote(name, topics.patterns(), force), () -> pauseBeforeRetry(startNs), output::warn);
         output.show(promotion, out -> PromotionText.print(promotion, out));
         promotion.warnings().forEach(output::warn);
         if (promotion.isComplete()) return 0;
@@ -60,13 +62,10 @@ final class LinkPromote extends LinkClientCommand {
         return 1;
     }
 
-    private Promotion promote(LinkClient links) {
-        long startNs = System.nanoTime();
-        while (true) {
-            Promotion promotion = links.promote(name, topics.patterns(), force);
-            if (promotion.isComplete()
-                    || Duration.ofNanos(System.nanoTime() - startNs).compareTo(patience) >= 0) return promotion;
-            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
-        }
+    /// False if `--wait` is over.
+    private boolean pauseBeforeRetry(long startNs) {
+        if (Duration.ofNanos(System.nanoTime() - startNs).compareTo(patience) >= 0) return false;
+        LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+        return true;
     }
 }
