@@ -9,6 +9,7 @@ import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,28 @@ public final class PromotionCheck {
     public static final String CANCELLED = "The promotion was cancelled: ";
 
     private PromotionCheck() {}
+
+    /// A paused mirror does not notice that its source has been truncated and has grown to the same offset again.
+    public static Optional<String> ofState(Mirror mirror) {
+        return switch (mirror.state()) {
+            case MirrorState.Failed(String cause) ->
+                Optional.of("it has failed, so only --force promotes it: " + cause);
+            case MirrorState.Paused _ ->
+                Optional.of("it is paused, so it may differ from the source; resume it with chronik link resume "
+                        + mirror.link() + ", or use --force");
+            case MirrorState.Mirroring _, MirrorState.Promoting _, MirrorState.Promoted _ -> Optional.empty();
+        };
+    }
+
+    /// Equal end offsets prove nothing until the leader has compared its last records with the source's, which it
+    /// does whenever it starts to copy. `rows` must be from before copying has stopped.
+    public static Optional<String> ofCopying(List<PartitionProgress> rows) {
+        return summary(rows.stream()
+                .filter(row -> row.state() != PartitionProgress.State.MIRRORING)
+                .map(row -> "partition " + row.partition() + " has not been compared with the source yet"
+                        + (row.error().isEmpty() ? "" : ": " + row.error()))
+                .toList());
+    }
 
     /// Compares the topics themselves. `source` is null if the source does not list the topic.
     public static Optional<String> ofTopic(Mirror mirror, int partitions, @Nullable SourceTopic source) {

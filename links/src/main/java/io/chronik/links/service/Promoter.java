@@ -71,8 +71,9 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
     private static String whyNotPromoted(ClusterImage image, Mirror mirror) {
         return switch (mirror.state()) {
             case MirrorState.Promoting _ -> "its promotion is still in progress; run the command again to wait for it";
-            case MirrorState.Failed(String cause) -> PromotionReadiness.ofFailed(cause);
-            case MirrorState.Mirroring _, MirrorState.Paused _, MirrorState.Promoted _ ->
+            case MirrorState.Failed _, MirrorState.Paused _ ->
+                PromotionCheck.ofState(mirror).orElseThrow();
+            case MirrorState.Mirroring _, MirrorState.Promoted _ ->
                 image.links().syncOf(mirror.link()).problems().stream()
                         .filter(problem -> problem.text().startsWith(PromotionCheck.CANCELLED))
                         .max(Comparator.comparing(problem -> problem.topic().equals(mirror.topic())))

@@ -14,7 +14,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
-import io.chronik.metadata.link.MirrorState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,20 +31,12 @@ record PromotionReadiness(ClusterImage image, Link link, MirrorProgressReader pr
     /// How long mirrors get to copy the last records.
     private static final long CATCH_UP_MS = 2_500;
 
-    static String ofFailed(String cause) {
-        return "it has failed, so only --force promotes it: " + cause;
-    }
-
     /// Blocks. Returns the topics that are not ready.
     ///
     /// @throws InvalidConfigurationException if the source cannot be read
     List<SkippedTopic> obstacles(List<Mirror> selected, boolean isWholeLink) {
-        List<SkippedTopic> failed = check(
-                selected,
-                mirror -> mirror.state() instanceof MirrorState.Failed(String cause)
-                        ? Optional.of(ofFailed(cause))
-                        : Optional.empty());
-        if (!failed.isEmpty()) return failed;
+        List<SkippedTopic> stopped = check(selected, PromotionCheck::ofState);
+        if (!stopped.isEmpty()) return stopped;
         List<Mirror> mirrors =
                 selected.stream().filter(mirror -> !mirror.isCutOver()).toList();
         if (mirrors.isEmpty()) {
@@ -78,14 +69,10 @@ record PromotionReadiness(ClusterImage image, Link link, MirrorProgressReader pr
             List<SkippedTopic> obstacles = check(
                     mirrors,
                     mirror -> movement.apply(mirror)
-                            .or(() ->
-                                    PromotionCheck.ofPartitions(now.of(mirror)).map(text -> withState(mirror, text))));
+                            .or(() -> PromotionCheck.ofPartitions(now.of(mirror)))
+                            .or(() -> PromotionCheck.ofCopying(now.of(mirror))));
             if (obstacles.isEmpty() || !check(mirrors, movement).isEmpty() || !catchUp.pause()) return obstacles;
         }
-    }
-
-    private static String withState(Mirror mirror, String obstacle) {
-        return mirror.state() instanceof MirrorState.Paused ? obstacle + "; the topic is paused" : obstacle;
     }
 
     private Map<String, SourceTopic> sourceTopics(List<Mirror> mirrors) {

@@ -72,6 +72,21 @@ final class GroupOffsetSync {
                 .findFirst();
     }
 
+    /// A warning about the groups that have offsets for `partitions`, and still have members at the source.
+    List<Problem> activeAtSource(SourceConnection source, Set<TopicPartition> partitions) {
+        SourceGroups reader = new SourceGroups(source);
+        SortedSet<String> active = new TreeSet<>();
+        reader.offsets(reader.activeConsumerGroups(), false).forEach((group, offsets) -> {
+            if (offsets.keySet().stream().anyMatch(partitions::contains)) active.add(group);
+        });
+        return active.isEmpty()
+                ? List.of()
+                : List.of(ofGroups(
+                        active,
+                        "There are still members at the source, which get no records that are produced here. Stop them"
+                                + " before you start the group here, or records may be processed twice."));
+    }
+
     /// The source's leader epochs mean nothing here, so they are dropped.
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> clamped(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets, Map<TopicPartition, End> ends) {

@@ -106,6 +106,7 @@ final class PromotionCompleter {
         if (group.isPresent())
             return List.of(Problem.ofLink("the group " + group.get() + " has offsets in an open transaction"));
         problems.set(Job.GROUPS, groups.copy(source, ends));
+        problems.set(Job.PROMOTION, groups.activeAtSource(source, ends.keySet()));
         return List.of();
     }
 

@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
@@ -20,13 +23,24 @@ public record SourceGroups(SourceConnection source) {
     public static final String UNREADABLE =
             "The offsets are not copied, because the link's user lacks the permission Describe on the group.";
 
+    private static final Set<GroupState> WITHOUT_MEMBERS =
+            Set.of(GroupState.EMPTY, GroupState.DEAD, GroupState.UNKNOWN);
+
     /// The groups that can have committed offsets.
     public List<String> consumerGroups() {
-        return names(false);
+        return names(group -> !isShareGroup(group));
+    }
+
+    /// Those of [#consumerGroups] that have members. A source older than Kafka 2.6 does not tell.
+    public List<String> activeConsumerGroups() {
+        return names(group -> !isShareGroup(group)
+                && group.groupState()
+                        .filter(state -> !WITHOUT_MEMBERS.contains(state))
+                        .isPresent());
     }
 
     public List<String> shareGroups() {
-        return names(true);
+        return names(SourceGroups::isShareGroup);
     }
 
     /// The committed offsets of `groups`. With `stableOnly`, an offset that an open transaction is about to replace is
@@ -56,10 +70,14 @@ public record SourceGroups(SourceConnection source) {
         return specs;
     }
 
-    private List<String> names(boolean ofShareGroups) {
+    private static boolean isShareGroup(GroupListing group) {
+        return group.type().equals(Optional.of(GroupType.SHARE));
+    }
+
+    private List<String> names(Predicate<GroupListing> isWanted) {
         var listed = source.admin().listGroups(new ListGroupsOptions().timeoutMs(TIMEOUT_MS));
         return source.await(listed.all()).stream()
-                .filter(group -> group.type().equals(Optional.of(GroupType.SHARE)) == ofShareGroups)
+                .filter(isWanted)
                 .map(GroupListing::groupId)
                 .sorted()
                 .toList();

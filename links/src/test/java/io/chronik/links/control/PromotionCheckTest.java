@@ -50,6 +50,21 @@ class PromotionCheckTest {
         assertThat(PromotionCheck.ofTopic(mirror, 2, null)).isPresent();
     }
 
+    @Test
+    void equalOffsetsAreNotEnoughUnlessTheMirrorIsCopying() {
+        Mirror mirror = new Mirror(new Uuid(2, 2), "orders", "old", ID, new MirrorState.Mirroring());
+        assertThat(PromotionCheck.ofState(mirror)).isEmpty();
+        assertThat(PromotionCheck.ofState(mirror.with(new MirrorState.Paused())))
+                .hasValueSatisfying(text -> assertThat(text).contains("chronik link resume old"));
+
+        for (State state : State.values()) {
+            var row = new PartitionProgress(ID, 0, 1, state, 10, 10, 10, 0, 0, 0, false, "");
+            assertThat(PromotionCheck.ofCopying(List.of(row)).isEmpty())
+                    .as("%s", state)
+                    .isEqualTo(state == State.MIRRORING);
+        }
+    }
+
     private static SourceTopic source(Uuid id, int partitions) {
         return new SourceTopic("orders", id, partitions, 1, List.of());
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -41,6 +42,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -245,33 +247,78 @@ class LinkOperationsTest {
     }
 
     @Test
-    void aForcedPromotionReportsPartitionsAndTopicsThatWereNeverMirrored() {
+    void promotionRejectsAPausedTopicAndWarnsOfAGroupThatIsStillAtTheSource() {
         // Given
-        source.createTopic("grown-t", 1, Map.of());
-        target.links.create("grown", spec("grown"));
-        eventually(() -> assertThat(target.links.status("grown").topics())
-                .singleElement()
-                .satisfies(topic -> assertThat(topic.lagRecords()).contains(0L)));
-        target.links.pause("grown", List.of());
-        source.createTopic("grown-new", 1, Map.of());
-        await(source.admin
-                .createPartitions(Map.of("grown-t", NewPartitions.increaseTo(2)))
-                .all());
-        try (var producer = source.producer(Map.of())) {
-            await(producer.send(new ProducerRecord<>("grown-t", 1, "key", "value")));
+        source.createTopic("active-t", 1, Map.of());
+        source.produce("active-t", 1);
+        source.commit("stopped", "active-t", new OffsetAndMetadata(1));
+        target.links.create("active", spec("active"));
+        eventually(() -> assertThat(target.endOffset("active-t")).isEqualTo(1));
+        Map<String, Object> properties = source.properties();
+        properties.putAll(Map.of("group.id", "running", "auto.offset.reset", "earliest", "fetch.max.wait.ms", 10));
+        try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("active-t"));
+            eventually(() -> assertThat(consumer.poll(Duration.ofMillis(20))).isNotEmpty());
+            consumer.commitSync();
+
+            // When, then
+            target.links.pause("active", List.of("active-t"));
+            assertThat(target.links.promote("active", List.of(), false).notPromoted())
+                    .singleElement()
+                    .satisfies(topic -> assertThat(topic.cause()).contains("it is paused"));
+
+            // When, then
+            target.links.resume("active", List.of());
+            Promotion promotion = Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> target.links.promote("active", List.of(), false), Promotion::isComplete);
+            assertThat(promotion.warnings())
+                    .anyMatch(text -> text.startsWith("Group running: There are still members"));
         }
+    }
 
-        // When
-        Promotion promotion = target.links.promote("grown", List.of(), true);
+    /// A forced promotion does not wait for a slow source, so on a busy machine it can take several links.
+    @Test
+    void aForcedPromotionReportsPartitionsAndTopicsThatWereNeverMirrored() {
+        Promotion promotion = IntStream.range(0, 10)
+                .mapToObj(attempt -> forceAfterTheSourceHasGrown("grown" + attempt))
+                .filter(LinkOperationsTest::hasReadTheSource)
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("the source responded to none of the promotions in time"));
 
-        // Then a source that was too slow for the promotion is reported as such
-        List<Promotion.Partition> partitions = promotion.promoted().getFirst().partitions();
-        if (partitions.getFirst().sourceEndOffset().isEmpty()
-                || promotion.warnings().stream().anyMatch(warning -> warning.contains("did not respond"))) return;
-        assertThat(partitions)
+        assertThat(promotion.promoted().getFirst().partitions())
                 .extracting(each -> each.lostRecords().orElseThrow())
                 .containsExactly(0L, 1L);
-        assertThat(promotion.warnings()).anyMatch(warning -> warning.startsWith("Topic grown-new"));
+        assertThat(promotion.warnings()).anyMatch(warning -> warning.startsWith("Topic " + promotion.link() + "-new"));
+    }
+
+    private Promotion forceAfterTheSourceHasGrown(String link) {
+        String mirrored = link + "-t";
+        source.createTopic(mirrored, 1, Map.of());
+        target.links.create(link, spec(link));
+        eventually(() -> assertThat(target.links.status(link).topics())
+                .singleElement()
+                .satisfies(topic -> assertThat(topic.lagRecords()).contains(0L)));
+        target.links.pause(link, List.of());
+        source.createTopic(link + "-new", 1, Map.of());
+        await(source.admin
+                .createPartitions(Map.of(mirrored, NewPartitions.increaseTo(2)))
+                .all());
+        try (var producer = source.producer(Map.of())) {
+            await(producer.send(new ProducerRecord<>(mirrored, 1, "key", "value")));
+        }
+        return target.links.promote(link, List.of(), true);
+    }
+
+    private static boolean hasReadTheSource(Promotion promotion) {
+        return promotion
+                        .promoted()
+                        .getFirst()
+                        .partitions()
+                        .getFirst()
+                        .sourceEndOffset()
+                        .isPresent()
+                && promotion.warnings().stream().noneMatch(warning -> warning.contains("did not respond"));
     }
 
     @Test

@@ -42,11 +42,12 @@ public final class MirrorTransitions {
         return move(image, link, topics, state -> state instanceof Paused || state instanceof Failed, new Mirroring());
     }
 
-    /// Only `force` promotes a failed mirror. It also takes over a promotion that is not forced.
+    /// Only `force` promotes a paused or failed mirror, which may differ from its source. So a cancelled promotion
+    /// never resumes one. `force` also takes over a promotion that is not forced.
     public static List<Command> beginPromotion(ClusterImage image, Uuid topicId, boolean force) {
         Predicate<MirrorState> from = state -> switch (state) {
-            case Mirroring _, Paused _ -> true;
-            case Failed _ -> force;
+            case Mirroring _ -> true;
+            case Paused _, Failed _ -> force;
             case Promoting(boolean forced) -> force && !forced;
             case Promoted _ -> false;
         };

@@ -54,6 +54,18 @@ class MirrorTransitionsTest {
     }
 
     @Test
+    void aPausedMirrorStaysPausedUnlessItsPromotionIsForced() {
+        cluster.apply(MirrorTransitions.pause(cluster.image, NAME, _ -> true));
+
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false));
+        cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
+        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Paused());
+
+        cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, true));
+        assertThat(cluster.stateOf("orders")).isEqualTo(new MirrorState.Promoting(true));
+    }
+
+    @Test
     void aCancelledPromotionCannotBeCompleted() {
         cluster.apply(MirrorTransitions.beginPromotion(cluster.image, orders, false));
         cluster.apply(MirrorTransitions.cancelPromotion(cluster.image, orders));
