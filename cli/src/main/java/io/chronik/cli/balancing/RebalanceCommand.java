@@ -1,5 +1,6 @@
 package io.chronik.cli.balancing;
 
+import io.chronik.admin.Failure;
 import io.chronik.admin.balancing.BalancingRequest;
 import io.chronik.admin.balancing.BalancingResponse;
 import io.chronik.admin.balancing.BalancingStatus;
@@ -135,12 +136,28 @@ public final class RebalanceCommand extends ClientCommand {
         BalancingStatus last =
                 moves.await(client, output, now -> now.trigger().isEmpty()).orElse(started.status());
         boolean done = last.trigger().isEmpty();
+        if (done && !hasCopiedAll(started, last)) requireBalanced(client);
         output.show(
                 new Result(done ? "done" : "moving", started.plan(), last),
                 out -> out.println(
                         done
                                 ? "rebalance ended: " + last.doneMoves() + " partitions moved"
                                 : "rebalance started; see `chronik cluster rebalance --status`"));
+    }
+
+    /// Whether the moves that were running or planned at the start have been made. If so, a new plan proves nothing,
+    /// because the disk reports lag behind.
+    static boolean hasCopiedAll(BalancingResponse started, BalancingStatus last) {
+        int expected = started.status().moving().size() + started.plan().orElseThrow().replicaMoves();
+        return expected > 0 && last.doneMoves() - started.status().doneMoves() >= expected;
+    }
+
+    /// The status does not say why a rebalance has ended, but a cancelled one leaves work behind.
+    private static void requireBalanced(ExtensionClient client) {
+        int left = send(client, new BalancingRequest.Start(Optional.empty(), true)).plan().orElseThrow().partitions();
+        if (left == 0) return;
+        throw new Failure("the rebalance was cancelled, or the cluster has changed meanwhile: " + left
+                + " partitions are still to be moved; run the command again to complete it");
     }
 
     private static BalancingResponse send(ExtensionClient client, BalancingRequest request) {
