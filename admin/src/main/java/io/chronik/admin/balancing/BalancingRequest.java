@@ -21,8 +21,22 @@ public sealed interface BalancingRequest {
     record Cancel() implements BalancingRequest {}
 
     /// Changes the replication factor of all `topics`, or of none if one of them cannot have it.
-    record Resize(List<String> topics, int replicationFactor, Optional<Long> throttle, boolean dryRun)
-            implements BalancingRequest {}
+    ///
+    /// @param assumedMinInSync for a dry run, the `min.insync.replicas` that the topics would have been given first
+    record Resize(
+            List<String> topics,
+            int replicationFactor,
+            Optional<Long> throttle,
+            boolean dryRun,
+            Optional<Integer> assumedMinInSync)
+            implements BalancingRequest {
+        /// As `assumedMinInSync`: the topics' own setting would have been deleted.
+        public static final int DEFAULT_MIN_IN_SYNC = 0;
+
+        public Resize(List<String> topics, int replicationFactor, Optional<Long> throttle, boolean dryRun) {
+            this(topics, replicationFactor, throttle, dryRun, Optional.empty());
+        }
+    }
 
     /// Whether the request can change the cluster.
     default boolean isChange() {

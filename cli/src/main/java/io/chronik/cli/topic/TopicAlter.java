@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.NetworkException;
 import org.jspecify.annotations.Nullable;
@@ -162,7 +164,7 @@ final class TopicAlter extends ClientCommand {
     }
 
     private Future<?> requestResize(ExtensionClient client, String topic, int factor) {
-        var request = new BalancingRequest.Resize(List.of(topic), factor, moves.throttle(), dryRun);
+        var request = new BalancingRequest.Resize(List.of(topic), factor, moves.throttle(), dryRun, assumedMinInSync());
         try {
             return CompletableFuture.completedFuture(client.send(BalancingRequest.EXTENSION, request));
         } catch (Failure failure) {
@@ -170,6 +172,14 @@ final class TopicAlter extends ClientCommand {
                 throw failure;
             return CompletableFuture.failedFuture(rejected);
         }
+    }
+
+    /// A dry run has validated the new settings, but has not applied them.
+    private Optional<Integer> assumedMinInSync() {
+        String name = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+        if (!dryRun) return Optional.empty();
+        if (deletedConfigs.contains(name)) return Optional.of(BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC);
+        return Optional.ofNullable(configs.get(name)).map(value -> Integer.valueOf(value.trim()));
     }
 
     private List<AlterConfigOp> changes() {

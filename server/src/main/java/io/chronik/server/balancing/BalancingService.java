@@ -5,6 +5,7 @@ import io.chronik.admin.balancing.BalancingResponse;
 import io.chronik.admin.balancing.MovesPlan;
 import io.chronik.admin.extension.Extension;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
 import io.chronik.metadata.Rebalance;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
@@ -18,9 +19,13 @@ import io.chronik.server.controller.MetadataService;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.extension.ExtensionService;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
 /// Serves the operator's requests. The status comes from this node's image; plans and changes need the controller.
@@ -69,7 +74,7 @@ record BalancingService(MetadataService metadata, Function<ClusterImage, Balance
     }
 
     private static Decision<BalancingResponse> decide(BalancingRequest request, Context context) {
-        ClusterImage image = context.newest();
+        ClusterImage image = assumedBy(request, context.newest());
         BalancingDecisions decisions =
                 new BalancingDecisions(image, context.settings(), context.catalog(), context.disks());
         Decision<Optional<RebalancePlan>> decided = switch (request) {
@@ -89,6 +94,23 @@ record BalancingService(MetadataService metadata, Function<ClusterImage, Balance
                 new BalancingResponse(
                         BalancingViews.status(image, settings),
                         decided.reply().map(plan -> BalancingViews.plan(image, plan, context.disks()))));
+    }
+
+    /// The image with the setting that a dry run assumes.
+    static ClusterImage assumedBy(BalancingRequest request, ClusterImage image) {
+        if (!(request instanceof BalancingRequest.Resize resize) || !resize.dryRun() || resize.assumedMinInSync().isEmpty())
+            return image;
+        int minInSync = resize.assumedMinInSync().get();
+        String name = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+        ClusterImage assumed = image;
+        for (String topic : resize.topics()) {
+            if (image.topic(topic).isEmpty()) continue;
+            ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+            assumed = assumed.apply(minInSync == BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC
+                    ? new Command.SetConfig(resource, new TreeMap<>(), List.of(name))
+                    : new Command.SetConfig(resource, new TreeMap<>(Map.of(name, Integer.toString(minInSync))), List.of()));
+        }
+        return assumed;
     }
 
     private static long rate(Optional<Long> throttle) {

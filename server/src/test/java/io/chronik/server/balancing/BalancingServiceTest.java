@@ -7,6 +7,7 @@ import io.chronik.admin.balancing.BalancingRequest;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.server.authorization.ClientPermissions;
@@ -16,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -92,6 +95,26 @@ class BalancingServiceTest {
                 .contains("node 1 is 85 % full", "chronik cluster rebalance");
         assertThat(BalancingFindings.of(image, SETTINGS, Map.of(1, full, 2, full)))
                 .isEmpty();
+    }
+
+    @Test
+    void onlyADryRunAssumesAnotherMinimumOfInSyncReplicas() {
+        assertThat(configsAssumed(true, 1)).containsEntry("min.insync.replicas", "1");
+        assertThat(configsAssumed(true, BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC)).isEmpty();
+        assertThat(configsAssumed(false, 1)).containsEntry("min.insync.replicas", "2");
+    }
+
+    private static Map<String, String> configsAssumed(boolean dryRun, int minInSync) {
+        ClusterImage image = ClusterImage.EMPTY
+                .apply(node(1))
+                .apply(new Command.CreateTopic(
+                        "orders",
+                        new Uuid(5, 5),
+                        List.of(PartitionImage.fresh(List.of(1), List.of(1))),
+                        new TreeMap<>(Map.of("min.insync.replicas", "2"))));
+        var request = new BalancingRequest.Resize(
+                List.of("orders", "unknown"), 1, Optional.empty(), dryRun, Optional.of(minInSync));
+        return BalancingService.assumedBy(request, image).configOf(new ConfigResource(ConfigResource.Type.TOPIC, "orders"));
     }
 
     private static Command node(int id) {
