@@ -11,6 +11,9 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class CommandLineTest {
@@ -179,6 +182,37 @@ class CommandLineTest {
     @Test
     void alterWithNothingToChangeIsAUsageError() {
         assertThat(run("topic", "alter", "a", "-b", REFUSED).exitCode).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cluster upgrade check --max-wait -5, is not a number of seconds",
+        "cluster rebalance --max-wait -5, is not a number of seconds",
+        "cluster rebalance --no-wait --max-wait 5, cannot be combined with --no-wait",
+        "cluster rebalance --status --wait, apply only to starting a rebalance",
+        "cluster rebalance --cancel --no-wait, apply only to starting a rebalance",
+        "cluster replicate -r 1, must be at least 2",
+        "topic alter a -c retention.ms=1 -r 0, must be at least 1",
+        "topic alter a -p 3 --max-wait 5, apply only to --replication-factor",
+        "topic alter a -p 3 --throttle 1MB/s, applies only to --replication-factor",
+    })
+    void anOptionThatWouldBeIgnoredIsAUsageError(String command, String message) {
+        Run run = run((command + " -b " + REFUSED).split(" "));
+
+        assertThat(run.exitCode).isEqualTo(2);
+        assertThat(run.err).contains(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "cluster rebalance --status",
+        "cluster rebalance --no-wait",
+        "cluster replicate --max-wait 5",
+        "topic alter a -p 3",
+        "topic alter a -r 1 --wait --max-wait 0"
+    })
+    void optionsThatApplyPassTheUsageCheck(String command) {
+        assertThat(run((command + " -b " + REFUSED).split(" ")).err).startsWith("chronik: cannot connect to " + REFUSED);
     }
 
     /// An address that refuses connections: its port is bound but not listening.

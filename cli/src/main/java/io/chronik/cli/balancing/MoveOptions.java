@@ -13,8 +13,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /// The options of the commands that make the balancer move replicas.
 public final class MoveOptions {
@@ -32,6 +34,23 @@ public final class MoveOptions {
     /// In bytes per second.
     public Optional<Long> throttle() {
         return Optional.ofNullable(throttle).map(rate -> rate == 0 ? BalancingStatus.UNTHROTTLED : rate);
+    }
+
+    /// Rejects the options that would be ignored.
+    ///
+    /// @param startsMoves whether the command's other options ask for moves, or for their plan
+    /// @param action names the options that do
+    public void checkUsage(CommandLine command, boolean startsMoves, String action) {
+        CommandLine.ParseResult given = command.getParseResult();
+        if (!startsMoves && throttle != null) {
+            throw new ParameterException(command, "--throttle applies only to " + action);
+        }
+        if (!startsMoves && (given.hasMatchedOption("--wait") || given.hasMatchedOption("--max-wait"))) {
+            throw new ParameterException(command, "--wait, --no-wait and --max-wait apply only to " + action);
+        }
+        if (!waiting.isWanted() && given.hasMatchedOption("--max-wait")) {
+            throw new ParameterException(command, "--max-wait cannot be combined with --no-wait; pass one");
+        }
     }
 
     /// Waits for a change that has been accepted. Returns whether it is complete.

@@ -83,6 +83,8 @@ public final class RebalanceCommand extends ClientCommand {
                     spec.commandLine(),
                     "--status, --cancel and --auto cannot be combined with other actions; pass one");
         }
+        boolean startsMoves = !status && !cancel && automatic == null;
+        moves.checkUsage(spec.commandLine(), startsMoves, "starting a rebalance");
     }
 
     @Override

@@ -19,7 +19,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /// `chronik cluster replicate`.
 @Command(
@@ -38,6 +41,10 @@ public final class ReplicateCommand extends ClientCommand {
     /// `status` is `planned`, `moving` or `done`.
     private record Result(String status, List<String> topics, MovesPlan plan, List<String> notes) {}
 
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
     @Option(
             names = {"-r", "--replication-factor", "--replicas"},
             paramLabel = "COUNT",
@@ -50,6 +57,14 @@ public final class ReplicateCommand extends ClientCommand {
 
     @Mixin
     private final MoveOptions moves = new MoveOptions();
+
+    @Override
+    protected void checkUsage() {
+        if (replicationFactor < 2) {
+            throw new ParameterException(spec.commandLine(), "--replication-factor must be at least 2");
+        }
+        moves.checkUsage(spec.commandLine(), true, "replicating topics");
+    }
 
     @Override
     protected int run(Admin admin) {

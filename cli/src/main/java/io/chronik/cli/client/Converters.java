@@ -41,6 +41,15 @@ public final class Converters {
         }
     }
 
+    public static final class ToSeconds extends Parsing<Integer> {
+        public ToSeconds() {
+            super(text -> {
+                if (text.matches("[0-9]{1,9}")) return Integer.valueOf(text);
+                throw new IllegalArgumentException("'" + text + "' is not a number of seconds from 0 to 999999999");
+            });
+        }
+    }
+
     public static final class ToThrottle extends Parsing<Long> {
         public ToThrottle() {
             super(ThrottleText::parse);

@@ -27,6 +27,7 @@ public final class WaitOptions {
             names = "--max-wait",
             paramLabel = "SECONDS",
             defaultValue = "0",
+            converter = Converters.ToSeconds.class,
             description = "Stop waiting after this many seconds. The operation continues in the cluster (default: 0,"
                     + " no limit).")
     private int maxSeconds;

@@ -97,9 +97,10 @@ final class TopicAlter extends ClientCommand {
                     spec.commandLine(),
                     "nothing to change; pass -c KEY=VALUE, --delete-config KEY, -p COUNT or -r COUNT");
         }
-        if (replicationFactor == null && moves.throttle().isPresent()) {
-            throw new ParameterException(spec.commandLine(), "--throttle applies only to --replication-factor");
+        if (replicationFactor != null && replicationFactor < 1) {
+            throw new ParameterException(spec.commandLine(), "--replication-factor must be at least 1");
         }
+        moves.checkUsage(spec.commandLine(), replicationFactor != null, "--replication-factor");
     }
 
     @Override

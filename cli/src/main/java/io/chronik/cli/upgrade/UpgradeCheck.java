@@ -5,6 +5,7 @@ import io.chronik.admin.cluster.Quorum;
 import io.chronik.admin.cluster.StopCheck;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.cli.client.ClientCommand;
+import io.chronik.cli.client.Converters;
 import io.chronik.cli.output.Fields;
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,7 @@ final class UpgradeCheck extends ClientCommand {
     @Option(
             names = "--max-wait",
             paramLabel = "SECONDS",
+            converter = Converters.ToSeconds.class,
             description = "Wait as with --wait, but exit with 1 after this many seconds.")
     private int maxSeconds;
 
