@@ -17,6 +17,7 @@ import io.chronik.server.membership.ControllerSession;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
 
 /// Connects the balancer to a node. Nothing else of this package is loaded while the node is alone and nobody asks.
 public final class Balancing {
@@ -27,22 +28,22 @@ public final class Balancing {
     private final Lazy<DiskReporter> reporter;
     private boolean reporting;
 
-    private Balancing(ClusterContext cluster, ControllerSession session, LogStore store) {
+    private Balancing(ClusterContext cluster, ControllerSession session, LogStore store, LongSupplier trashBytes) {
         this.cluster = cluster;
         this.timer = cluster.node().lanes().lane("disk reports");
         this.reporter = new Lazy<>(() ->
-                new DiskReporter(cluster.node().config().storage().directory(), store, cluster.replicas(), session));
+                new DiskReporter(cluster.node().config().storage().directory(), store, cluster.replicas(), session, trashBytes));
     }
 
     public static void install(
-            ClusterContext cluster, ControllerService controller, ControllerSession session, LogStore store) {
+            ClusterContext cluster, ControllerService controller, ControllerSession session, LogStore store, LongSupplier trashBytes) {
         Extensions.serve(
                 cluster,
                 BalancingRequest.TAG,
                 () -> new BalancingService(cluster.metadata(), image -> settings(cluster, image)));
         Extensions.decide(cluster, BalancingRequest.TAG, () -> BalancingService.DECISION);
         cluster.node().health().add(() -> findings(cluster, controller.diskReports()));
-        cluster.metadata().addListener(new Balancing(cluster, session, store)::onImage);
+        cluster.metadata().addListener(new Balancing(cluster, session, store, trashBytes)::onImage);
     }
 
     /// Only the controller has disk reports, so only it has findings.

@@ -15,10 +15,13 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Measures this node's disk and replicas, and attaches the result to its next heartbeat. Blocks on the file system.
+///
+/// The trash counts as free space: it yields when the disk fills, so it is no reason to move replicas.
 final class DiskReporter {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReporter.class);
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
@@ -26,12 +29,14 @@ final class DiskReporter {
     private final LogStore store;
     private final PartitionRegistry replicas;
     private final ControllerSession session;
+    private final LongSupplier trashBytes;
     private final String fileSystem;
 
-    DiskReporter(Path directory, LogStore store, PartitionRegistry replicas, ControllerSession session) {
+    DiskReporter(Path directory, LogStore store, PartitionRegistry replicas, ControllerSession session, LongSupplier trashBytes) {
         this.store = store;
         this.replicas = replicas;
         this.session = session;
+        this.trashBytes = trashBytes;
         this.fileSystem =
                 fileSystemOf(directory).orElseGet(() -> store.directoryId().toString());
     }
@@ -51,7 +56,7 @@ final class DiskReporter {
         try {
             LogStore.Usage usage = store.usage();
             session.attach(DiskReportField.of(
-                    DiskReport.of(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes, count)));
+                    DiskReport.of(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes, count).withReclaimable(trashBytes.getAsLong())));
         } catch (LogFailure failure) {
             LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");
         }

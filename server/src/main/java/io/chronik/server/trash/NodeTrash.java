@@ -25,7 +25,7 @@ public final class NodeTrash {
     }
 
     /// Call in the install phase.
-    public static void install(ClusterContext cluster, LogStore store, WallClock clock) {
+    public static NodeTrash install(ClusterContext cluster, LogStore store, WallClock clock) {
         NodeTrash trash = new NodeTrash(cluster, store, clock);
         Extensions.serve(cluster, TrashRequest.TAG, () -> new TrashService(cluster, trash.files.get(), clock));
         Extensions.decide(cluster, TrashChange.TAG, () -> TrashChange.DECISION);
@@ -44,6 +44,14 @@ public final class NodeTrash {
         cluster.node()
                 .health()
                 .add(() -> trash.sweeper.ifBuilt().map(TrashSweeper::findings).orElse(List.of()));
+        return trash;
+    }
+
+    /// The disk space that the trash takes on this node. Blocks on the disk.
+    public long sizeBytes() {
+        return cluster.metadata().image().trash().topics().values().stream()
+                .mapToLong(topic -> files.get().sizeBytes(topic))
+                .sum();
     }
 
     private void onImage(ImageDelta delta) {
@@ -58,9 +66,7 @@ public final class NodeTrash {
         families.gauge("chronik_trash_topics", "Deleted topics that can be restored.")
                 .add(topics.size());
         families.gauge("chronik_trash_size_bytes", "Disk space that the trash takes on this node.")
-                .add(topics.stream()
-                        .mapToLong(topic -> files.get().sizeBytes(topic))
-                        .sum());
+                .add(sizeBytes());
         MetricFamilies.Family purged = families.counter(
                 "chronik_trash_purged_topics",
                 "Topics that this node has had purged from the trash: `expired`, or early for `disk` space or a `limit`.",

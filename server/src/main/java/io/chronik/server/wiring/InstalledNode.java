@@ -40,12 +40,13 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 .add(() -> metadata.controllerId() == cluster.nodeId()
                         ? RecoveryStatus.findings(metadata.image())
                         : List.of());
+        NodeTrash trash = NodeTrash.install(cluster, resources.store(), resources.clock());
         Balancing.install(
                 cluster,
                 joined.quorum().controller(),
                 joined.membership().member().session(),
-                resources.store());
-        NodeTrash.install(cluster, resources.store(), resources.clock());
+                resources.store(),
+                trash::sizeBytes);
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 

@@ -98,6 +98,16 @@ class BalancingServiceTest {
     }
 
     @Test
+    void spaceThatTheNodeCanReclaimDoesNotFillADisk() {
+        ClusterImage image = ClusterImage.EMPTY.apply(node(1)).apply(node(2));
+        DiskReport withTrash = new DiskReport("a", 100, 15, Map.of(), 0).withReclaimable(30);
+        DiskReport empty = new DiskReport("b", 100, 90, Map.of(), 0);
+
+        assertThat(BalancingFindings.of(image, SETTINGS, Map.of(1, withTrash, 2, empty))).isEmpty();
+        assertThat(empty.withReclaimable(30).usedPercent()).isZero();
+    }
+
+    @Test
     void onlyADryRunAssumesAnotherMinimumOfInSyncReplicas() {
         assertThat(configsAssumed(true, 1)).containsEntry("min.insync.replicas", "1");
         assertThat(configsAssumed(true, BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC)).isEmpty();

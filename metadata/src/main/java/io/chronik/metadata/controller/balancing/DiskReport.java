@@ -36,6 +36,11 @@ public record DiskReport(
         return new DiskReport(fileSystem, totalBytes, usableBytes, largest, restBytes / (replicaCount - MAX_LISTED));
     }
 
+    /// Counts `bytes` as usable, because the node frees them when it needs the space.
+    public DiskReport withReclaimable(long bytes) {
+        return new DiskReport(fileSystem, totalBytes, Math.min(totalBytes, usableBytes + bytes), largest, otherBytes);
+    }
+
     public long usedBytes() {
         return totalBytes - usableBytes;
     }
