@@ -2,6 +2,8 @@ package io.chronik.server.recovery;
 
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.TrashImage;
+import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
@@ -78,6 +80,7 @@ public record RecoveryReport(
         groups(plan, repairs, warnings);
         transactions(plan, repairs, warnings);
         schemas(plan, warnings);
+        trash(plan.image().trash()).ifPresent(warnings::add);
         if (Regrowth.remaining(plan.image()) > 0) {
             warnings.add(
                     "Until nodes join, acks=all waits only for the remaining replicas, whatever min.insync.replicas"
@@ -104,9 +107,8 @@ public record RecoveryReport(
     private static void groups(RecoveryPlan plan, LogRepair.Result repairs, List<String> warnings) {
         List<String> groups = repairs.groupsAtRisk();
         if (!groups.isEmpty()) {
-            String more = groups.size() > MAX_NAMES ? " and " + (groups.size() - MAX_NAMES) + " more" : "";
             warnings.add("These groups may resume at older offsets, and read records again: "
-                    + String.join(", ", groups.subList(0, Math.min(MAX_NAMES, groups.size()))) + more + ".");
+                    + named(groups) + ".");
         }
         share(plan, Topic.GROUP_METADATA_TOPIC_NAME)
                 .ifPresent(share -> warnings.add("Group offsets: " + share + " did not survive in sync. A group whose"
@@ -133,6 +135,26 @@ public record RecoveryReport(
                 : "The schema registry did not survive in sync: import the missing schemas with their old ids. ";
         warnings.add(lost + "New schema ids skip " + LogRepair.SCHEMA_ID_SKIP
                 + " ahead, so that no lost id gets another meaning.");
+    }
+
+    /// `trash` is that of the recovered cluster, whose ISRs have only survivors.
+    static Optional<String> trash(TrashImage trash) {
+        List<TrashedTopic> topics = trash.topics().values().stream().sorted(TrashedTopic.OLDEST_FIRST).toList();
+        if (topics.isEmpty()) return Optional.empty();
+        List<String> incomplete = topics.stream()
+                .filter(topic -> topic.partitions().stream().anyMatch(state -> state.isr().isEmpty()))
+                .map(TrashedTopic::name)
+                .toList();
+        String lost = incomplete.isEmpty()
+                ? ""
+                : " These did not survive in sync, and can be restored only with --force: " + named(incomplete) + ".";
+        return Optional.of("Topics in the trash: " + named(topics.stream().map(TrashedTopic::name).toList())
+                + ". A topic that you restore before the new nodes have joined gets fewer replicas." + lost);
+    }
+
+    private static String named(List<String> names) {
+        String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size()))) + more;
     }
 
     /// Which partitions of `topic` did not survive in sync; empty if all did.

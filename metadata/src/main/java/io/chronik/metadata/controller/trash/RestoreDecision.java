@@ -13,6 +13,7 @@ import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
 import io.chronik.metadata.controller.configs.SchemaValidationCheck;
+import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.partitions.RestoredPartitions;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
@@ -156,6 +157,7 @@ public final class RestoreDecision {
         }
         if (!lost.isEmpty()) onLost(lost);
         warnOfLeaderless(restored);
+        warnOfFewerReplicas(restored);
         return restored;
     }
 
@@ -185,6 +187,21 @@ public final class RestoreDecision {
         if (leaderless.isEmpty()) return;
         warnings.add("There is no leader for " + named(leaderless) + " until an in-sync replica is back. Start node "
                 + down.stream().map(String::valueOf).collect(Collectors.joining(" or ")) + ".");
+    }
+
+    /// Too few nodes are left to replace the removed ones, as after a recovery from a lost majority.
+    private void warnOfFewerReplicas(List<PartitionImage> restored) {
+        List<Integer> fewer = new ArrayList<>();
+        int factor = 0;
+        for (int index = 0; index < restored.size(); index++) {
+            int before = Reassignments.target(topic.partitions().get(index)).size();
+            factor = Math.max(factor, before);
+            if (restored.get(index).replicas().size() < before) fewer.add(index);
+        }
+        if (fewer.isEmpty()) return;
+        warnings.add("There are fewer replicas of " + named(fewer) + " than before, because nodes were removed. When "
+                + factor + " nodes are active, run: chronik topic alter " + request.name() + " --replication-factor "
+                + factor);
     }
 
     /// Records age in the trash too, and retention applies again within minutes of the restore.

@@ -12,6 +12,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.SampleLinks;
 import io.chronik.metadata.TopicDeletion;
@@ -23,6 +24,8 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
 import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.controller.nodes.UnregisterNode;
+import io.chronik.metadata.controller.recovery.RecoveryPlanner;
+import io.chronik.metadata.controller.recovery.Survivor;
 import io.chronik.metadata.controller.topics.DeleteTopics;
 import io.chronik.metadata.controller.topics.PartitionMutationQuota;
 import io.chronik.metadata.controller.trash.RestoreDecision.Restored;
@@ -158,6 +161,34 @@ class TrashDecisionsTest {
         assertThat(forced.warnings()).singleElement().asString().contains("records are missing");
         assertThat(first().leader()).isEqualTo(3);
         assertThat(first().uncleanEpoch()).isEqualTo(first().leaderEpoch());
+    }
+
+    @Test
+    void aRestoreAfterARecoveryUsesTheSurvivorAndSaysHowToRegainReplicas() {
+        recoverFrom(1);
+
+        Restored restored = restore("orders", false);
+
+        assertThat(first().replicas()).containsExactly(1);
+        assertThat(first().leader()).isEqualTo(1);
+        assertThat(restored.warnings()).singleElement().asString().contains("topic alter orders --replication-factor 3");
+    }
+
+    @Test
+    void aRestoreAfterARecoveryFailsIfTheSurvivorWasNotInSync() {
+        recoverFrom(3);
+
+        assertThatThrownBy(() -> restore("orders", false)).hasMessageContainingAll("No in-sync replica", "--force");
+    }
+
+    /// Deletes the topic, loses all other nodes, and starts `node` again.
+    private void recoverFrom(int node) {
+        delete("orders", DELETED_MS);
+        NodeImage running = image.node(node).orElseThrow();
+        List<Survivor> survivors = List.of(new Survivor(node, running.directoryId(), Map.of()));
+        image = RecoveryPlanner.plan(image, survivors, new RecoveryPlanner.Options(1, DELETED_MS, Integer.MAX_VALUE))
+                .image()
+                .apply(new Command.AddNode(running));
     }
 
     @Test
