@@ -72,6 +72,7 @@ class HelmChartTest {
                     .program("kubectl", KUBECTL)
                     .exempt("docker load", "needs a container engine and a registry")
                     .exempt("--from-file=tls.crt", "needs Kubernetes")
+                    .exempt("chronik-recovery", "needs Kubernetes")
                     .replace("node drain 3", "node drain 1 --dry-run")
                     .replace("node decommission 3", "node decommission 1 --dry-run");
 
