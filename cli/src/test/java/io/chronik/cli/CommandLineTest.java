@@ -204,15 +204,17 @@ class CommandLineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "cluster rebalance --status",
-        "cluster rebalance --no-wait",
-        "cluster replicate --max-wait 5",
-        "topic alter a -p 3",
-        "topic alter a -r 1 --wait --max-wait 0"
-    })
+    @ValueSource(
+            strings = {
+                "cluster rebalance --status",
+                "cluster rebalance --no-wait",
+                "cluster replicate --max-wait 5",
+                "topic alter a -p 3",
+                "topic alter a -r 1 --wait --max-wait 0"
+            })
     void optionsThatApplyPassTheUsageCheck(String command) {
-        assertThat(run((command + " -b " + REFUSED).split(" ")).err).startsWith("chronik: cannot connect to " + REFUSED);
+        assertThat(run((command + " -b " + REFUSED).split(" ")).err)
+                .startsWith("chronik: cannot connect to " + REFUSED);
     }
 
     /// An address that refuses connections: its port is bound but not listening.

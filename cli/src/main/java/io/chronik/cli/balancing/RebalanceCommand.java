@@ -150,13 +150,17 @@ public final class RebalanceCommand extends ClientCommand {
     /// Whether the moves that were running or planned at the start have been made. If so, a new plan proves nothing,
     /// because the disk reports lag behind.
     static boolean hasCopiedAll(BalancingResponse started, BalancingStatus last) {
-        int expected = started.status().moving().size() + started.plan().orElseThrow().replicaMoves();
+        int expected =
+                started.status().moving().size() + started.plan().orElseThrow().replicaMoves();
         return expected > 0 && last.doneMoves() - started.status().doneMoves() >= expected;
     }
 
     /// The status does not say why a rebalance has ended, but a cancelled one leaves work behind.
     private static void requireBalanced(ExtensionClient client) {
-        int left = send(client, new BalancingRequest.Start(Optional.empty(), true)).plan().orElseThrow().partitions();
+        int left = send(client, new BalancingRequest.Start(Optional.empty(), true))
+                .plan()
+                .orElseThrow()
+                .partitions();
         if (left == 0) return;
         throw new Failure("the rebalance was cancelled, or the cluster has changed meanwhile: " + left
                 + " partitions are still to be moved; run the command again to complete it");

@@ -31,12 +31,16 @@ public final class Balancing {
     private Balancing(ClusterContext cluster, ControllerSession session, LogStore store, LongSupplier trashBytes) {
         this.cluster = cluster;
         this.timer = cluster.node().lanes().lane("disk reports");
-        this.reporter = new Lazy<>(() ->
-                new DiskReporter(cluster.node().config().storage().directory(), store, cluster.replicas(), session, trashBytes));
+        this.reporter = new Lazy<>(() -> new DiskReporter(
+                cluster.node().config().storage().directory(), store, cluster.replicas(), session, trashBytes));
     }
 
     public static void install(
-            ClusterContext cluster, ControllerService controller, ControllerSession session, LogStore store, LongSupplier trashBytes) {
+            ClusterContext cluster,
+            ControllerService controller,
+            ControllerSession session,
+            LogStore store,
+            LongSupplier trashBytes) {
         Extensions.serve(
                 cluster,
                 BalancingRequest.TAG,

@@ -98,17 +98,20 @@ record BalancingService(MetadataService metadata, Function<ClusterImage, Balance
 
     /// The image with the setting that a dry run assumes.
     static ClusterImage assumedBy(BalancingRequest request, ClusterImage image) {
-        if (!(request instanceof BalancingRequest.Resize resize) || !resize.dryRun() || resize.assumedMinInSync().isEmpty())
-            return image;
+        if (!(request instanceof BalancingRequest.Resize resize)
+                || !resize.dryRun()
+                || resize.assumedMinInSync().isEmpty()) return image;
         int minInSync = resize.assumedMinInSync().get();
         String name = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
         ClusterImage assumed = image;
         for (String topic : resize.topics()) {
             if (image.topic(topic).isEmpty()) continue;
             ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-            assumed = assumed.apply(minInSync == BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC
-                    ? new Command.SetConfig(resource, new TreeMap<>(), List.of(name))
-                    : new Command.SetConfig(resource, new TreeMap<>(Map.of(name, Integer.toString(minInSync))), List.of()));
+            assumed = assumed.apply(
+                    minInSync == BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC
+                            ? new Command.SetConfig(resource, new TreeMap<>(), List.of(name))
+                            : new Command.SetConfig(
+                                    resource, new TreeMap<>(Map.of(name, Integer.toString(minInSync))), List.of()));
         }
         return assumed;
     }

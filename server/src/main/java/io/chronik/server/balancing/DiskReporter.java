@@ -32,7 +32,12 @@ final class DiskReporter {
     private final LongSupplier trashBytes;
     private final String fileSystem;
 
-    DiskReporter(Path directory, LogStore store, PartitionRegistry replicas, ControllerSession session, LongSupplier trashBytes) {
+    DiskReporter(
+            Path directory,
+            LogStore store,
+            PartitionRegistry replicas,
+            ControllerSession session,
+            LongSupplier trashBytes) {
         this.store = store;
         this.replicas = replicas;
         this.session = session;
@@ -55,8 +60,9 @@ final class DiskReporter {
         }
         try {
             LogStore.Usage usage = store.usage();
-            session.attach(DiskReportField.of(
-                    DiskReport.of(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes, count).withReclaimable(trashBytes.getAsLong())));
+            session.attach(
+                    DiskReportField.of(DiskReport.of(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes, count)
+                            .withReclaimable(trashBytes.getAsLong())));
         } catch (LogFailure failure) {
             LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");
         }

@@ -107,8 +107,7 @@ public record RecoveryReport(
     private static void groups(RecoveryPlan plan, LogRepair.Result repairs, List<String> warnings) {
         List<String> groups = repairs.groupsAtRisk();
         if (!groups.isEmpty()) {
-            warnings.add("These groups may resume at older offsets, and read records again: "
-                    + named(groups) + ".");
+            warnings.add("These groups may resume at older offsets, and read records again: " + named(groups) + ".");
         }
         share(plan, Topic.GROUP_METADATA_TOPIC_NAME)
                 .ifPresent(share -> warnings.add("Group offsets: " + share + " did not survive in sync. A group whose"
@@ -139,16 +138,20 @@ public record RecoveryReport(
 
     /// `trash` is that of the recovered cluster, whose ISRs have only survivors.
     static Optional<String> trash(TrashImage trash) {
-        List<TrashedTopic> topics = trash.topics().values().stream().sorted(TrashedTopic.OLDEST_FIRST).toList();
+        List<TrashedTopic> topics = trash.topics().values().stream()
+                .sorted(TrashedTopic.OLDEST_FIRST)
+                .toList();
         if (topics.isEmpty()) return Optional.empty();
         List<String> incomplete = topics.stream()
-                .filter(topic -> topic.partitions().stream().anyMatch(state -> state.isr().isEmpty()))
+                .filter(topic -> topic.partitions().stream()
+                        .anyMatch(state -> state.isr().isEmpty()))
                 .map(TrashedTopic::name)
                 .toList();
         String lost = incomplete.isEmpty()
                 ? ""
                 : " These did not survive in sync, and can be restored only with --force: " + named(incomplete) + ".";
-        return Optional.of("Topics in the trash: " + named(topics.stream().map(TrashedTopic::name).toList())
+        return Optional.of("Topics in the trash: "
+                + named(topics.stream().map(TrashedTopic::name).toList())
                 + ". A topic that you restore before the new nodes have joined gets fewer replicas." + lost);
     }
 

@@ -103,14 +103,16 @@ class BalancingServiceTest {
         DiskReport withTrash = new DiskReport("a", 100, 15, Map.of(), 0).withReclaimable(30);
         DiskReport empty = new DiskReport("b", 100, 90, Map.of(), 0);
 
-        assertThat(BalancingFindings.of(image, SETTINGS, Map.of(1, withTrash, 2, empty))).isEmpty();
+        assertThat(BalancingFindings.of(image, SETTINGS, Map.of(1, withTrash, 2, empty)))
+                .isEmpty();
         assertThat(empty.withReclaimable(30).usedPercent()).isZero();
     }
 
     @Test
     void onlyADryRunAssumesAnotherMinimumOfInSyncReplicas() {
         assertThat(configsAssumed(true, 1)).containsEntry("min.insync.replicas", "1");
-        assertThat(configsAssumed(true, BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC)).isEmpty();
+        assertThat(configsAssumed(true, BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC))
+                .isEmpty();
         assertThat(configsAssumed(false, 1)).containsEntry("min.insync.replicas", "2");
     }
 
@@ -124,7 +126,8 @@ class BalancingServiceTest {
                         new TreeMap<>(Map.of("min.insync.replicas", "2"))));
         var request = new BalancingRequest.Resize(
                 List.of("orders", "unknown"), 1, Optional.empty(), dryRun, Optional.of(minInSync));
-        return BalancingService.assumedBy(request, image).configOf(new ConfigResource(ConfigResource.Type.TOPIC, "orders"));
+        return BalancingService.assumedBy(request, image)
+                .configOf(new ConfigResource(ConfigResource.Type.TOPIC, "orders"));
     }
 
     private static Command node(int id) {

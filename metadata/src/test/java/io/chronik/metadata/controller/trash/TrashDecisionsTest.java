@@ -171,7 +171,10 @@ class TrashDecisionsTest {
 
         assertThat(first().replicas()).containsExactly(1);
         assertThat(first().leader()).isEqualTo(1);
-        assertThat(restored.warnings()).singleElement().asString().contains("topic alter orders --replication-factor 3");
+        assertThat(restored.warnings())
+                .singleElement()
+                .asString()
+                .contains("topic alter orders --replication-factor 3");
     }
 
     @Test
