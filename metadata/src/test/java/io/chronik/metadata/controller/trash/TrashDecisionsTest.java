@@ -12,7 +12,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.SampleLinks;
 import io.chronik.metadata.TopicDeletion;
@@ -187,11 +186,11 @@ class TrashDecisionsTest {
     /// Deletes the topic, loses all other nodes, and starts `node` again.
     private void recoverFrom(int node) {
         delete("orders", DELETED_MS);
-        NodeImage running = image.node(node).orElseThrow();
-        List<Survivor> survivors = List.of(new Survivor(node, running.directoryId(), Map.of()));
+        List<Survivor> survivors = List.of(new Survivor(node, Images.disk(node), Map.of()));
         image = RecoveryPlanner.plan(image, survivors, new RecoveryPlanner.Options(1, DELETED_MS, Integer.MAX_VALUE))
-                .image()
-                .apply(new Command.AddNode(running));
+                .image();
+        long epoch = image.node(node).orElseThrow().epoch();
+        image = image.apply(new Command.UnfenceNode(node, epoch));
     }
 
     @Test
