@@ -372,8 +372,8 @@ public final class ClusterProcess implements Node, AutoCloseable {
                 .atMost(SOON)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))
-                .ignoreExceptionsInstanceOf(KafkaException.class)
-                .ignoreExceptionsInstanceOf(java.io.UncheckedIOException.class);
+                .ignoreExceptionsMatching(
+                        e -> e instanceof KafkaException || e instanceof java.io.UncheckedIOException);
     }
 
     /// The last lines of every node, for a failure message.
