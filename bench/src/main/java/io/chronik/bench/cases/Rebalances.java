@@ -29,6 +29,9 @@ final class Rebalances {
     private static final int FEWEST_MOVES = PARTITIONS * Clusters.NODES / (Clusters.NODES + 1);
     private static final long POLL_NS = 200_000_000;
 
+    /// On two cores, the nodes take about a minute to compile their code. A cold baseline would flatter the ratio.
+    private static final int WARM_UP_PHASES = 4;
+
     private final Topics topics;
     private final String topic;
     private final JavaProducer producer;
@@ -65,7 +68,7 @@ final class Rebalances {
         AtomicBoolean running = new AtomicBoolean(true);
         CompletableFuture<Void> load = CompletableFuture.runAsync(() -> producer.sendWhile(running::get));
         try {
-            pause(phaseSeconds);
+            pause(WARM_UP_PHASES * phaseSeconds);
             double before = mibPerSecond(() -> pause(phaseSeconds));
             List<TopicPartitionInfo> original = partitions();
             try (BrokerProcess _ = join.get()) {
