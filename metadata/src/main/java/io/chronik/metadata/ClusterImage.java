@@ -94,20 +94,9 @@ public record ClusterImage(
 
     /// The same state at another index. Raft's control records take indexes without changing the state.
     public ClusterImage at(long index) {
-        return new ClusterImage(
-                index,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                nextProducerId,
-                features,
-                balancing,
-                replicas,
-                security,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.appliedIndex = index;
+        return next.build();
     }
 
     /// The topics that node `id` has replicas of, sorted by name.
@@ -129,20 +118,11 @@ public record ClusterImage(
     }
 
     ClusterImage with(TopicImage topic, ReplicaIndex changed) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName.plus(topic.name(), topic),
-                topicsById.plus(topic.id(), topic),
-                nodes,
-                configs,
-                nextProducerId,
-                features,
-                balancing,
-                changed,
-                security,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.topicsByName = topicsByName.plus(topic.name(), topic);
+        next.topicsById = topicsById.plus(topic.id(), topic);
+        next.replicas = changed;
+        return next.build();
     }
 
     /// Only for changes that leave the replicas where they are.
@@ -151,20 +131,12 @@ public record ClusterImage(
     }
 
     ClusterImage without(TopicImage topic) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName.minus(topic.name()),
-                topicsById.minus(topic.id()),
-                nodes,
-                configs.minus(new ConfigResource(ConfigResource.Type.TOPIC, topic.name())),
-                nextProducerId,
-                features,
-                balancing,
-                replicas.without(topic.id()),
-                security,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.topicsByName = topicsByName.minus(topic.name());
+        next.topicsById = topicsById.minus(topic.id());
+        next.configs = configs.minus(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()));
+        next.replicas = replicas.without(topic.id());
+        return next.build();
     }
 
     ClusterImage with(NodeImage node) {
@@ -172,158 +144,59 @@ public record ClusterImage(
     }
 
     ClusterImage withNodes(PMap<Integer, NodeImage> changed) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                changed,
-                configs,
-                nextProducerId,
-                features,
-                balancing,
-                replicas,
-                security,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.nodes = changed;
+        return next.build();
     }
 
     ClusterImage with(ConfigResource resource, PMap<String, String> settings) {
         PMap<ConfigResource, PMap<String, String>> changed =
                 settings.isEmpty() ? configs.minus(resource) : configs.plus(resource, settings);
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                changed,
-                nextProducerId,
-                features,
-                balancing,
-                replicas,
-                security,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.configs = changed;
+        return next.build();
     }
 
-    ClusterImage withNextProducerId(long next) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                next,
-                features,
-                balancing,
-                replicas,
-                security,
-                links,
-                recovery,
-                trash);
+    ClusterImage withNextProducerId(long id) {
+        ImageDraft next = new ImageDraft(this);
+        next.nextProducerId = id;
+        return next.build();
     }
 
     ClusterImage with(BalancingImage changed) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                nextProducerId,
-                features,
-                changed,
-                replicas,
-                security,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.balancing = changed;
+        return next.build();
     }
 
     ClusterImage withFeature(String name, short level) {
         PMap<String, Short> changed = features.plus(name, level);
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                nextProducerId,
-                changed,
-                balancing,
-                replicas,
-                security,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.features = changed;
+        return next.build();
     }
 
     ClusterImage with(SecurityImage changed) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                nextProducerId,
-                features,
-                balancing,
-                replicas,
-                changed,
-                links,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.security = changed;
+        return next.build();
     }
 
     ClusterImage with(LinksImage changed) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                nextProducerId,
-                features,
-                balancing,
-                replicas,
-                security,
-                changed,
-                recovery,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.links = changed;
+        return next.build();
     }
 
     ClusterImage with(RecoveryImage changed) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                nextProducerId,
-                features,
-                balancing,
-                replicas,
-                security,
-                links,
-                changed,
-                trash);
+        ImageDraft next = new ImageDraft(this);
+        next.recovery = changed;
+        return next.build();
     }
 
     ClusterImage with(TrashImage changed) {
-        return new ClusterImage(
-                appliedIndex,
-                topicsByName,
-                topicsById,
-                nodes,
-                configs,
-                nextProducerId,
-                features,
-                balancing,
-                replicas,
-                security,
-                links,
-                recovery,
-                changed);
+        ImageDraft next = new ImageDraft(this);
+        next.trash = changed;
+        return next.build();
     }
 }
