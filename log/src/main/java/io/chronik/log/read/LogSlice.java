@@ -3,6 +3,7 @@ package io.chronik.log.read;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.List;
 import java.util.Optional;
 
 /// Consecutive complete batches in one file. The slice keeps the file open until [#close()], even if retention
@@ -16,10 +17,27 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
     /// Position of the first byte in the segment file.
     long filePosition();
 
-    /// The channel for sendfile. Empty on a simulated disk.
+    /// Whether the bytes were in the log's in-memory tail when the slice was taken. Its file may not have them yet.
+    default boolean isInMemory() {
+        return false;
+    }
+
+    /// The channel for sendfile. Empty if the slice is in memory, and on a simulated disk.
     Optional<FileChannel> channel();
 
-    /// Copies the bytes to the heap, for TLS, coordinators and simulated disks.
+    /// Views of the tail's memory that hold the bytes, in order, for a gathered write. They are valid until
+    /// [#close()], and must not be written to. Empty if the slice is not in memory or too much memory is lent; the
+    /// caller then copies. Call it at most once.
+    default List<ByteBuffer> lend() {
+        return List.of();
+    }
+
+    /// Copies the bytes to `target`, and advances its position.
+    default void copyTo(ByteBuffer target) throws IOException {
+        target.put(copy());
+    }
+
+    /// Copies the bytes to the heap.
     ByteBuffer copy() throws IOException;
 
     @Override
