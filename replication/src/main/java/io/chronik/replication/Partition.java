@@ -28,7 +28,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 ///
 /// ## Invariants
 ///
-/// - Every method except [#view()], [#lane()] and [#id()] runs on the partition's lane, so there are no locks.
+/// - Every method runs on the partition's lane, except [#lane()], [#id()] and those that say "any thread".
 ///   Other threads read the immutable [PartitionView], which is published before listeners are notified.
 /// - Assignments are applied in partition epoch order, and older ones are ignored. Each leader epoch gets a new
 ///   role object, so no progress, proposal or waiting append survives a leader change.
@@ -80,6 +80,12 @@ public final class Partition {
         listener.onChange(view());
     }
 
+    /// Calls `listener` after every change. Any thread: a caller that reads [#view()] afterwards misses no change.
+    public void subscribe(HighWatermarkListener listener) {
+        replica.listeners().add(listener);
+    }
+
+    /// Any thread. From outside the lane, a notification that has begun may still reach `listener`.
     public void removeListener(HighWatermarkListener listener) {
         replica.listeners().remove(listener);
     }

@@ -8,6 +8,7 @@ import io.chronik.log.sync.SyncTask;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// The state that a replica has in every role: its log, its assignment, its high watermark and its listeners. The
@@ -23,7 +24,7 @@ final class ReplicaState {
     final PartitionPeers peers;
     private final DiskSyncer syncer;
     private final DiskSyncer.Client syncClient = new SyncClient();
-    private final Set<HighWatermarkListener> listeners = new LinkedHashSet<>();
+    private final Set<HighWatermarkListener> listeners = new CopyOnWriteArraySet<>();
     private final Set<LogEndListener> endListeners = new LinkedHashSet<>();
     private Assignment assignment = Assignment.NONE;
     private ReplicaRole role = new ReplicaRole.Idle();
@@ -165,7 +166,12 @@ final class ReplicaState {
     }
 
     void publish() {
+        LogView before = view.log();
         view = state();
+        // Retention and truncation move no high watermark, but can put a reader's position out of range.
+        boolean shrunk =
+                view.log().startOffset() > before.startOffset() || view.log().endOffset() < before.endOffset();
+        if (shrunk && !listeners.isEmpty()) lane.execute(this::notifyListeners);
     }
 
     private PartitionView state() {
@@ -185,8 +191,7 @@ final class ReplicaState {
     }
 
     void notifyListeners() {
-        if (listeners.isEmpty()) return;
-        for (HighWatermarkListener listener : List.copyOf(listeners)) listener.onChange(view);
+        for (HighWatermarkListener listener : listeners) listener.onChange(view);
     }
 
     Set<LogEndListener> endListeners() {
