@@ -1,12 +1,12 @@
 package io.chronik.log.sync;
 
+import io.chronik.base.Wakeups;
 import io.chronik.log.disk.ShortTimeSlice;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -20,17 +20,18 @@ import org.slf4j.LoggerFactory;
 /// - No request is lost. A client is removed from `waiting` *before* its task is taken, so an append is either part
 ///   of that task or queues the client again.
 /// - `onSynced` is called only after the whole group is durable.
+/// - The requests that a thread makes in one [batch][Wakeups#batch] join the same group, so a Produce request waits
+///   for one group commit.
 /// - The first failure ends the loop, and neither that group nor a later one is reported as durable. An fsync is
 ///   never retried: after a failure Linux marks the pages clean, so a retry would succeed although the data is
 ///   lost.
-/// - The queue holds each client at most once, so the number of partitions bounds it. Clients are compared by
+/// - `waiting` holds each client at most once, so the number of partitions bounds it. Clients are compared by
 ///   identity and must not override `equals`.
 ///
 /// ## Threads
 ///
-/// [#requestSync] is called on the partitions' lanes and never blocks. Everything else runs on the syncer thread.
-/// That thread sets `parked` before it checks the queue, and a requester adds to the queue before it checks
-/// `parked`, so a wake-up cannot be missed.
+/// [#requestSync] is called on the partitions' lanes. It takes the lock of `waiting` once per batch, and nobody holds
+/// that lock during I/O. Everything else runs on the syncer thread, which notifies a group's clients in one batch.
 public final class GroupCommitSyncer implements DiskSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitSyncer.class);
 
@@ -41,11 +42,10 @@ public final class GroupCommitSyncer implements DiskSyncer {
     private final SyncStrategy strategy;
     private final Listener listener;
     private final Thread thread;
-    private final Set<Client> waiting = ConcurrentHashMap.newKeySet();
-    private final ConcurrentLinkedQueue<Client> queue = new ConcurrentLinkedQueue<>();
+    private final ThreadLocal<Requests> requests = ThreadLocal.withInitial(Requests::new);
 
-    /// The thread is parked or about to park, so a requester must wake it.
-    private volatile boolean parked;
+    /// Guarded by itself.
+    private final Set<Client> waiting = new LinkedHashSet<>();
 
     private volatile boolean closing;
     private volatile boolean failed;
@@ -60,30 +60,54 @@ public final class GroupCommitSyncer implements DiskSyncer {
 
     @Override
     public void requestSync(Client client) {
-        if (!waiting.add(client)) return;
-        queue.add(client);
-        if (parked) LockSupport.unpark(thread);
+        requests.get().add(client);
+    }
+
+    /// The requests of one thread's current batch.
+    private final class Requests implements Runnable {
+        private final List<Client> clients = new ArrayList<>();
+
+        void add(Client client) {
+            clients.add(client);
+            if (clients.size() == 1) Wakeups.submit(this);
+        }
+
+        @Override
+        public void run() {
+            boolean first;
+            synchronized (waiting) {
+                first = waiting.isEmpty();
+                waiting.addAll(clients);
+            }
+            clients.clear();
+            if (first) LockSupport.unpark(thread);
+        }
     }
 
     private void run() {
         while (!failed) {
-            if (!queue.isEmpty()) commitGroup();
-            else if (closing) return;
-            else park();
+            boolean last = closing; // Read first, so that the requests from before the close are taken.
+            List<Client> clients = takeWaiting();
+            if (!clients.isEmpty()) commit(clients);
+            else if (last) return;
+            else LockSupport.park(this);
         }
-        queue.clear();
     }
 
-    private void park() {
-        parked = true;
-        if (queue.isEmpty() && !closing) LockSupport.park(this);
-        parked = false;
+    /// A client can request another sync as soon as it is removed from `waiting`. That request joins the next
+    /// group.
+    private List<Client> takeWaiting() {
+        synchronized (waiting) {
+            if (waiting.isEmpty()) return List.of();
+            List<Client> clients = new ArrayList<>(waiting);
+            for (Client client : clients) waiting.remove(client); // `clear` would visit the whole table.
+            return clients;
+        }
     }
 
-    private void commitGroup() {
+    private void commit(List<Client> clients) {
         try {
             long beginNs = System.nanoTime();
-            List<Client> clients = takeWaiting();
             List<SyncTask> tasks = new ArrayList<>(clients.size());
             long bytes = 0;
             for (Client client : clients) {
@@ -92,23 +116,14 @@ public final class GroupCommitSyncer implements DiskSyncer {
                 bytes += task.bytes();
             }
             strategy.sync(tasks);
-            for (int i = 0; i < clients.size(); i++) clients.get(i).onSynced(tasks.get(i));
+            Wakeups.batch(() -> {
+                for (int i = 0; i < clients.size(); i++) clients.get(i).onSynced(tasks.get(i));
+            });
             listener.onGroupCommit(clients.size(), bytes, System.nanoTime() - beginNs);
             if (++groupCommits == COMMITS_UNTIL_BUSY) ShortTimeSlice.ask();
         } catch (IOException | RuntimeException | Error e) {
             fail(e);
         }
-    }
-
-    /// A client can request another sync as soon as it is removed from `waiting`. That request joins the next
-    /// group.
-    private List<Client> takeWaiting() {
-        List<Client> clients = new ArrayList<>();
-        for (Client client = queue.poll(); client != null; client = queue.poll()) {
-            waiting.remove(client);
-            clients.add(client);
-        }
-        return clients;
     }
 
     private void fail(Throwable cause) {

@@ -3,6 +3,7 @@ package io.chronik.log.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.chronik.base.Wakeups;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +116,25 @@ class GroupCommitSyncerTest {
         assertThat(rounds).containsExactly(1, 4);
         assertThat(others).allSatisfy(client -> assertThat(client.synced).hasValue(1));
         assertThat(first.synced).hasValue(2);
+    }
+
+    @Test
+    void theRequestsOfOneBatchShareAGroupCommitEvenIfAnotherEndsBetweenThem() throws InterruptedException {
+        // Given
+        syncer.requestSync(new Client());
+        firstRoundRuns.await();
+
+        // When
+        Wakeups.batch(() -> {
+            syncer.requestSync(new Client());
+            firstRoundMayEnd.countDown();
+            await().until(() -> !rounds.isEmpty());
+            syncer.requestSync(new Client());
+        });
+        syncer.close();
+
+        // Then
+        assertThat(rounds).containsExactly(1, 2);
     }
 
     @Test

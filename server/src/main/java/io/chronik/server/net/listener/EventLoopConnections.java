@@ -1,5 +1,6 @@
 package io.chronik.server.net.listener;
 
+import io.chronik.base.Wakeups;
 import io.chronik.server.net.NetworkSettings;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ final class EventLoopConnections {
     private final EventLoop loop;
     private final long sweepMs;
     private final CompletedRequests answered = new CompletedRequests();
+    private final Runnable wake = this::wake;
     private final Runnable drain = this::drain;
     /// Touched on the loop only.
     private final Set<KafkaConnection> open = new HashSet<>();
@@ -50,7 +52,10 @@ final class EventLoopConnections {
 
     /// Thread-safe.
     void onAnswered(InFlightRequest request) {
-        if (!answered.push(request)) return;
+        if (answered.push(request)) Wakeups.submit(wake);
+    }
+
+    private void wake() {
         try {
             loop.execute(drain);
         } catch (RejectedExecutionException e) {

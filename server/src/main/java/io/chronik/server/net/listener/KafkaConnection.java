@@ -2,6 +2,7 @@ package io.chronik.server.net.listener;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.chronik.base.Wakeups;
 import io.chronik.server.logging.RateLimitedLogger;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ConnectionAuthenticator;
@@ -246,7 +247,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
 
     /// Processes frames until there are none left or the connection must pause. The caller flushes the responses.
     private void takeFrames() {
-        if (takingFrames) return;
+        if (!takingFrames) Wakeups.batch(this::takeFramesInBatch);
+    }
+
+    private void takeFramesInBatch() {
         takingFrames = true;
         try {
             while (stage == Stage.SERVING && !isWaiting() && mayTakeMore()) {
