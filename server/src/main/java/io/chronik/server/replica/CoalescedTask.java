@@ -2,7 +2,8 @@ package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
 
-/// A task that runs once on a lane, however often it is requested while it is pending. Used only on that lane.
+/// A delayed task that runs once on a lane, however often it is requested while it is pending. Used only on
+/// that lane.
 final class CoalescedTask {
     private final Lane lane;
     private final Runnable event = this::run;
@@ -12,13 +13,6 @@ final class CoalescedTask {
     CoalescedTask(Lane lane, Runnable work) {
         this.lane = lane;
         this.work = work;
-    }
-
-    /// Runs the task after the events that are already queued on the lane.
-    void runNext() {
-        if (due) return;
-        due = true;
-        lane.execute(event);
     }
 
     void runAfter(long delayMs) {

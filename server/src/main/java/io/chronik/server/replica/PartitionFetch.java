@@ -10,6 +10,7 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.jspecify.annotations.Nullable;
 
 /// One partition's fetch in a follower's session, on the leader. Compared by identity.
 final class PartitionFetch {
@@ -19,6 +20,13 @@ final class PartitionFetch {
 
     /// The high watermark that the follower already knows.
     private final long highWatermark;
+
+    /// The response if the partition has rejected the fetch. Set before the fetch is added to the session's inbox.
+    @Nullable
+    PartitionData rejection;
+
+    /// Whether the fetch is due, and waits in [ReadyFetches]. Owned by the session's lane.
+    boolean queued;
 
     PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition requested) {
         this.watched = watched;
@@ -35,6 +43,11 @@ final class PartitionFetch {
 
     int maxBytes() {
         return maxBytes;
+    }
+
+    /// False once the fetch has been completed or replaced. Any thread.
+    boolean isCurrent() {
+        return watched.current == this;
     }
 
     /// Whether the fetch should be completed now, because there are new records or the leadership has changed.

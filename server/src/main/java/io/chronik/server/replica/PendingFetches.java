@@ -2,14 +2,12 @@ package io.chronik.server.replica;
 
 import io.chronik.replication.FetchPoint;
 import io.chronik.replication.Partition;
-import java.util.ArrayDeque;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -19,56 +17,108 @@ import java.util.function.Predicate;
 /// Responses arrive in request order, and each reflects what the leader had received up to that request. The
 /// fetches of a request therefore apply to its own response and to later ones, never to earlier ones.
 final class PendingFetches {
-    record Fetch(Partition partition, FetchPoint point) {
-        ReplicaKey key() {
-            return ReplicaKey.of(partition.id());
-        }
-    }
+    private static final long NOT_SENT = Long.MAX_VALUE;
+
+    record Fetch(ReplicaKey key, Partition partition, FetchPoint point) {}
 
     /// The content of one request.
     record Sent(List<Fetch> fetches, List<ReplicaKey> forgotten) {}
 
-    /// The latest fetch of each partition, until it has a result.
-    private final Map<ReplicaKey, Fetch> newest = new LinkedHashMap<>();
-
-    private final Map<ReplicaKey, Fetch> unsent = new LinkedHashMap<>();
-    /// The fetches that the throttle holds back.
-    private final Map<ReplicaKey, Fetch> held = new LinkedHashMap<>();
-
-    private final Set<ReplicaKey> toForget = new LinkedHashSet<>();
-    private final Queue<Sent> inFlight = new ArrayDeque<>();
-
-    /// The fetches that the leader had received and not completed when it built the last response.
-    private final Map<ReplicaKey, Fetch> received = new HashMap<>();
-
-    void add(Fetch fetch) {
-        ReplicaKey key = fetch.key();
-        newest.put(key, fetch);
-        unsent.put(key, fetch);
-        toForget.remove(key);
-        held.remove(key);
+    private enum State {
+        UNSENT,
+        SENT,
+        /// Held back by the throttle.
+        HELD,
+        /// The partition has its result, or has stopped fetching.
+        DONE
     }
 
-    /// Holds the fetch back until it is released, and removes the partition from the leader's session. A result
-    /// that is already on its way is still accepted.
-    void hold(Fetch fetch) {
-        ReplicaKey key = fetch.key();
-        boolean wasSent = newest.put(key, fetch) != null && unsent.remove(key) == null && !held.containsKey(key);
-        if (wasSent) toForget.add(key);
-        held.put(key, fetch);
+    /// A partition's latest fetch.
+    private static final class Entry {
+        private Fetch fetch;
+        private State state = State.DONE;
+
+        /// The number of the request that carried the fetch.
+        private long sentIn = NOT_SENT;
+
+        Entry(Fetch fetch) {
+            this.fetch = fetch;
+        }
+    }
+
+    private final Map<ReplicaKey, Entry> entries = new LinkedHashMap<>();
+
+    /// May also have entries that have since left the state UNSENT.
+    private final List<Entry> unsent = new ArrayList<>();
+
+    private final Set<Entry> held = new LinkedHashSet<>();
+    private final Set<ReplicaKey> toForget = new LinkedHashSet<>();
+
+    /// How many entries are UNSENT or SENT.
+    private int waiting;
+
+    private boolean urgent;
+    private long requests;
+    private long responses;
+
+    /// Replaces the partition's earlier fetch.
+    void add(Fetch fetch) {
+        Entry entry = entryOf(fetch);
+        urgent |= entry.sentIn == NOT_SENT || !isSamePosition(entry.fetch.point(), fetch.point());
+        entry.fetch = fetch;
+        enqueue(entry);
+    }
+
+    private Entry entryOf(Fetch fetch) {
+        Entry entry = entries.get(fetch.key());
+        if (entry == null) entries.put(fetch.key(), entry = new Entry(fetch));
+        return entry;
+    }
+
+    private static boolean isSamePosition(FetchPoint before, FetchPoint now) {
+        return before.fetchOffset() == now.fetchOffset() && before.leaderEpoch() == now.leaderEpoch();
+    }
+
+    private void enqueue(Entry entry) {
+        if (entry.state != State.UNSENT) unsent.add(entry);
+        entry.sentIn = NOT_SENT;
+        move(entry, State.UNSENT);
+    }
+
+    private void move(Entry entry, State next) {
+        if (entry.state == State.HELD) held.remove(entry);
+        else if (entry.state != State.DONE) waiting--;
+        entry.state = next;
+        if (next == State.HELD) held.add(entry);
+        else if (next != State.DONE) waiting++;
+    }
+
+    /// Like [#add], but the fetch is not sent until it is released.
+    void addHeld(Fetch fetch) {
+        Entry entry = entryOf(fetch);
+        entry.fetch = fetch;
+        entry.sentIn = NOT_SENT;
+        hold(entry);
+    }
+
+    /// Removes the partition from the leader's session. A result that is already on its way is still accepted.
+    private void hold(Entry entry) {
+        if (entry.state == State.SENT) toForget.add(entry.fetch.key());
+        move(entry, State.HELD);
     }
 
     /// Holds back the current fetches that match `toBeHeld`.
     void holdPending(Predicate<Fetch> toBeHeld) {
-        for (Fetch fetch : List.copyOf(newest.values())) {
-            if (!held.containsKey(fetch.key()) && toBeHeld.test(fetch)) hold(fetch);
+        for (Entry entry : entries.values()) {
+            boolean waits = entry.state == State.UNSENT || entry.state == State.SENT;
+            if (waits && toBeHeld.test(entry.fetch)) hold(entry);
         }
     }
 
     /// Releases the held fetches in order, except those that still match `toBeHeld`.
     void releaseHeld(Predicate<Fetch> toBeHeld) {
-        for (Fetch fetch : List.copyOf(held.values())) {
-            if (!toBeHeld.test(fetch)) add(fetch);
+        for (Entry entry : List.copyOf(held)) {
+            if (!toBeHeld.test(entry.fetch)) enqueue(entry);
         }
     }
 
@@ -78,55 +128,71 @@ final class PendingFetches {
 
     /// The partition has stopped fetching.
     void stop(ReplicaKey key) {
-        held.remove(key);
-        unsent.remove(key);
-        if (newest.remove(key) != null) toForget.add(key);
+        Entry entry = entries.remove(key);
+        if (entry == null) return;
+        move(entry, State.DONE);
+        toForget.add(key);
     }
 
     /// Whether there are no fetches other than held ones.
     boolean isEmpty() {
-        return newest.size() == held.size();
+        return waiting == 0;
     }
 
     boolean hasChanges() {
         return !unsent.isEmpty() || !toForget.isEmpty();
     }
 
-    int inFlight() {
-        return inFlight.size();
+    /// Whether the leader should learn of the changes at once. That is not so for fetches that only repeat their
+    /// position, after a response without records.
+    boolean hasUrgentChanges() {
+        return urgent || !toForget.isEmpty();
     }
 
-    /// Takes all changes since the last request, for the next one.
+    int inFlight() {
+        return (int) (requests - responses);
+    }
+
+    /// Takes all changes since the last request, for the next one. The leader forgets partitions before it adds
+    /// fetches, so a partition can be in both lists.
     Sent send() {
-        Sent sent = new Sent(List.copyOf(unsent.values()), List.copyOf(toForget));
+        requests++;
+        List<Fetch> fetches = new ArrayList<>(unsent.size());
+        for (Entry entry : unsent) {
+            if (entry.state != State.UNSENT) continue;
+            move(entry, State.SENT);
+            entry.sentIn = requests;
+            fetches.add(entry.fetch);
+        }
+        Sent sent = new Sent(fetches, List.copyOf(toForget));
         unsent.clear();
-        toForget.clear();
-        inFlight.add(sent);
+        if (!toForget.isEmpty()) toForget.clear();
+        urgent = false;
         return sent;
     }
 
     /// The response to the oldest in-flight request has arrived. Call [#complete] for each of its partitions next.
     void onResponse() {
-        Sent sent = inFlight.remove();
-        sent.forgotten.forEach(received::remove);
-        for (Fetch fetch : sent.fetches) received.put(fetch.key(), fetch);
+        responses++;
     }
 
     /// The fetch that the response's entry for `key` belongs to. Empty if the partition no longer waits for it.
     Optional<Fetch> complete(ReplicaKey key) {
-        Fetch fetch = received.remove(key);
-        if (fetch == null || !newest.remove(key, fetch)) return Optional.empty();
-        held.remove(key);
-        return Optional.of(fetch);
+        Entry entry = entries.get(key);
+        if (entry == null || entry.state == State.DONE || entry.sentIn > responses) return Optional.empty();
+        move(entry, State.DONE);
+        return Optional.of(entry.fetch);
     }
 
     /// The session is lost. All pending fetches that are not held are sent again.
     void restart() {
-        inFlight.clear();
-        received.clear();
+        responses = requests;
         toForget.clear();
         unsent.clear();
-        unsent.putAll(newest);
-        unsent.keySet().removeAll(held.keySet());
+        for (Entry entry : entries.values()) {
+            entry.sentIn = NOT_SENT;
+            if (entry.state == State.SENT) move(entry, State.UNSENT);
+            if (entry.state == State.UNSENT) unsent.add(entry);
+        }
     }
 }

@@ -12,10 +12,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -28,6 +26,20 @@ final class ReadyFetches {
     /// the ISR.
     private static final int CATCH_UP_SHARE = 4;
 
+    /// How long news wait for the partition's next records, which make an entry of their own unnecessary. After that
+    /// they join any response.
+    private static final int NEWS_HELD_MS = 5;
+
+    /// When news get a response of their own.
+    private static final int NEWS_DUE_MS = 25;
+
+    /// A fetch that has only a new high watermark or log start offset.
+    private record News(PartitionFetch fetch, long sinceMs) {
+        boolean isObsolete() {
+            return !fetch.isCurrent() || fetch.queued;
+        }
+    }
+
     /// Responses that need no read, such as errors.
     private final Map<ReplicaKey, PartitionData> decided = new LinkedHashMap<>();
 
@@ -36,11 +48,8 @@ final class ReadyFetches {
     /// Fetches of replicas outside the ISR that the throttle holds back.
     private final Deque<PartitionFetch> held = new ArrayDeque<>();
 
-    private final Set<PartitionFetch> queued = new LinkedHashSet<>();
-
-    /// Fetches that have only a new high watermark or log start offset, which does not justify an immediate
-    /// response.
-    private final Set<PartitionFetch> news = new LinkedHashSet<>();
+    /// Oldest first.
+    private final Deque<News> news = new ArrayDeque<>();
 
     private final ReplicationThrottle throttle;
 
@@ -58,8 +67,8 @@ final class ReadyFetches {
     }
 
     void addDue(PartitionFetch fetch, boolean catchesUp, long nowMs) {
-        if (!queued.add(fetch)) return;
-        news.remove(fetch);
+        if (fetch.queued) return;
+        fetch.queued = true;
         if (!catchesUp) inSync.add(fetch);
         else if (isHeld(fetch, nowMs)) held.add(fetch);
         else catchingUp.add(fetch);
@@ -79,21 +88,23 @@ final class ReadyFetches {
     List<PartitionFetch> takeHeld() {
         List<PartitionFetch> taken = List.copyOf(held);
         held.clear();
-        taken.forEach(queued::remove);
+        for (PartitionFetch fetch : taken) fetch.queued = false;
         return taken;
     }
 
-    void addNews(PartitionFetch fetch) {
-        if (!queued.contains(fetch)) news.add(fetch);
+    void addNews(PartitionFetch fetch, long nowMs) {
+        news.add(new News(fetch, nowMs));
     }
 
     /// Whether anything should be sent immediately.
-    boolean hasDue() {
-        return !decided.isEmpty() || !inSync.isEmpty() || !catchingUp.isEmpty();
+    boolean hasDue(long nowMs) {
+        return !decided.isEmpty() || !inSync.isEmpty() || !catchingUp.isEmpty() || newsDueMs() <= nowMs;
     }
 
-    boolean hasNews() {
-        return !news.isEmpty();
+    /// When the oldest news are due, or Long.MAX_VALUE if there are none.
+    long newsDueMs() {
+        while (!news.isEmpty() && news.element().isObsolete()) news.remove();
+        return news.isEmpty() ? Long.MAX_VALUE : news.element().sinceMs + NEWS_DUE_MS;
     }
 
     /// Takes as much as fits into one response. If there are records, at least one batch is included, however
@@ -105,16 +116,13 @@ final class ReadyFetches {
         int reserved = catchingUp.isEmpty() ? 0 : maxBytes / CATCH_UP_SHARE;
         response.readFrom(inSync, maxBytes - reserved, false);
         response.readFrom(catchingUp, maxBytes, true);
-        for (PartitionFetch fetch : news) {
-            if (isCurrent(fetch))
-                response.complete(fetch, fetch.from(fetch.watched.partition().view()));
+        while (!news.isEmpty() && nowMs - news.element().sinceMs >= NEWS_HELD_MS) {
+            News next = news.remove();
+            if (next.isObsolete()) continue;
+            response.complete(
+                    next.fetch, next.fetch.from(next.fetch.watched.partition().view()));
         }
-        news.clear();
         return response.topics();
-    }
-
-    private static boolean isCurrent(PartitionFetch fetch) {
-        return fetch.watched.current == fetch;
     }
 
     private final class ResponseBuilder {
@@ -134,7 +142,7 @@ final class ReadyFetches {
                     held.add(ready.remove());
                     continue;
                 }
-                if (isCurrent(fetch)) {
+                if (fetch.isCurrent()) {
                     PartitionData data = read(fetch, Math.max(0, endBytes - bytes), bytes == 0);
                     int size = data.records() == null ? 0 : data.records().sizeInBytes();
                     boolean noRoom = size == 0 && bytes > 0 && omitsRecords(data, fetch);
@@ -147,7 +155,6 @@ final class ReadyFetches {
                     complete(fetch, data);
                 }
                 ready.remove();
-                queued.remove(fetch);
             }
         }
 
@@ -159,7 +166,6 @@ final class ReadyFetches {
 
         void complete(PartitionFetch fetch, PartitionData data) {
             fetch.watched.current = null;
-            fetch.watched.onCompleted();
             add(fetch.watched.key(), data);
         }
 

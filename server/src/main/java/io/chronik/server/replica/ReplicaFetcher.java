@@ -1,6 +1,7 @@
 package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
+import io.chronik.base.Wakeups;
 import io.chronik.replication.FetchPoint;
 import io.chronik.replication.FetchResult;
 import io.chronik.replication.Partition;
@@ -25,12 +26,22 @@ import org.slf4j.LoggerFactory;
 ///      ▲                        │ connection lost, session lost, or request rejected
 ///      └─────── backoff ◀───────┘ all pending fetches are then sent again in a new session
 /// ```
+///
+/// The records of a response join one group commit, and the next request acknowledges them all. Until then no request
+/// waits at the leader, which collects the next response meanwhile (ADR 0088).
 final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final int FIRST_PAUSE_MS = 20;
 
     /// The request timeout is the wait at the leader plus this.
     private static final int TIMEOUT_MARGIN_MS = 3_000;
+
+    /// How long the next request waits for the acknowledgements of a response. It bounds what a slow group commit, or
+    /// a partition that rejects its records, costs the other partitions.
+    private static final int COMMIT_WAIT_MS = 10;
+
+    /// After a response that is at least this fraction of its limit, the next one is fetched during the group commit.
+    private static final int LARGE_RESPONSE_SHARE = 4;
 
     private final int self;
     private final int leader;
@@ -41,14 +52,19 @@ final class ReplicaFetcher {
     private final ReplicationMeter meter;
     private final ReplicationThrottle throttle;
     private final PendingFetches fetches = new PendingFetches();
-    /// Deferred, so that the fetches that are already queued on this lane go into the same request.
-    private final CoalescedTask sendTask;
+    /// The partitions' changes of `fetches`.
+    private final Inbox<Runnable> changes;
+
+    private final CoalescedTask commitWait;
     private final CoalescedTask release;
     private int sessionId = FetchMetadata.INVALID_SESSION_ID;
     private int sessionEpoch = FetchMetadata.INITIAL_EPOCH;
 
     /// Incremented for each session, so that responses from earlier sessions are dropped.
     private int session;
+
+    /// Before this time, only urgent changes are sent.
+    private long awaitsCommitUntilMs = Long.MIN_VALUE;
 
     private int pauseMs = FIRST_PAUSE_MS;
     private boolean paused;
@@ -71,44 +87,41 @@ final class ReplicaFetcher {
         this.settings = settings;
         this.meter = meter;
         this.throttle = throttle;
-        this.sendTask = new CoalescedTask(lane, this::sendChanges);
+        this.changes = new Inbox<>(lane, Runnable::run, this::sendChanges);
+        this.commitWait = new CoalescedTask(lane, this::sendChanges);
         this.release = new CoalescedTask(lane, this::releaseHeld);
     }
 
     /// Like all non-private methods, may be called on any thread.
+    int leader() {
+        return leader;
+    }
+
     void fetch(Partition partition, FetchPoint point) {
-        lane.execute(() -> {
-            PendingFetches.Fetch pending = new PendingFetches.Fetch(partition, point);
-            if (isHeld(pending)) fetches.hold(pending);
+        changes.add(() -> {
+            PendingFetches.Fetch pending = new PendingFetches.Fetch(ReplicaKey.of(partition.id()), partition, point);
+            if (isHeld(pending)) fetches.addHeld(pending);
             else fetches.add(pending);
-            releaseHeldLater();
-            sendTask.runNext();
         });
     }
 
     private boolean isHeld(PendingFetches.Fetch pending) {
-        return throttle.holds(pending.key(), lane.nowMs()) && !isInSync(pending);
+        return !isInSync(pending) && throttle.holds(pending.key(), lane.nowMs());
     }
 
     private boolean isInSync(PendingFetches.Fetch pending) {
         return pending.partition().view().assignment().isr().contains(self);
     }
 
-    private void releaseHeldLater() {
-        if (!closed && fetches.hasHeld()) release.runAfter(throttle.pauseMs(lane.nowMs()));
-    }
-
     private void releaseHeld() {
         fetches.releaseHeld(this::isHeld);
-        releaseHeldLater();
-        sendTask.runNext();
+        sendChanges();
     }
 
     void stop(ReplicaKey key) {
-        lane.execute(() -> {
+        changes.add(() -> {
             fetches.stop(key);
             meter.onStopped(key);
-            sendTask.runNext();
         });
     }
 
@@ -121,15 +134,19 @@ final class ReplicaFetcher {
 
     private void sendChanges() {
         if (closed || paused) return;
+        long nowMs = lane.nowMs();
+        if (fetches.hasHeld()) release.runAfter(throttle.pauseMs(nowMs));
+        boolean opens = sessionId == FetchMetadata.INVALID_SESSION_ID;
         // Until the leader has returned the session id, only one request can be in flight.
-        int bound = sessionId == FetchMetadata.INVALID_SESSION_ID ? 1 : 2;
-        if (fetches.inFlight() >= bound) return;
-        boolean noRequestWaiting = fetches.inFlight() == 0 && !fetches.isEmpty();
-        boolean hasChanges = sessionId == FetchMetadata.INVALID_SESSION_ID ? !fetches.isEmpty() : fetches.hasChanges();
-        if (noRequestWaiting || hasChanges) send();
+        if (fetches.inFlight() >= (opens ? 1 : 2)) return;
+        boolean needsWaitingRequest = fetches.inFlight() == 0 && !fetches.isEmpty();
+        if (!needsWaitingRequest && (opens || !fetches.hasChanges())) return;
+        if (fetches.hasUrgentChanges() || nowMs >= awaitsCommitUntilMs) send();
+        else commitWait.runAfter(awaitsCommitUntilMs - nowMs);
     }
 
     private void send() {
+        awaitsCommitUntilMs = Long.MIN_VALUE;
         ReplicaState follower = new ReplicaState().setReplicaId(self).setReplicaEpoch(nodeEpoch.getAsLong());
         ReplicaFetchRequest request =
                 ReplicaFetchRequest.of(fetches.send(), follower, sessionId, sessionEpoch, settings);
@@ -148,7 +165,7 @@ final class ReplicaFetcher {
         SharedFrame frame = new SharedFrame(response.release());
         if (sentIn == session) {
             FetchResponse fetch = (FetchResponse) response.body();
-            if (fetch.error() == Errors.NONE) onResponse(fetch, frame);
+            if (fetch.error() == Errors.NONE) Wakeups.batch(() -> onResponse(fetch, frame));
             else restart(fetch.error().name());
         }
         frame.release();
@@ -158,24 +175,25 @@ final class ReplicaFetcher {
         pauseMs = FIRST_PAUSE_MS;
         sessionId = fetch.sessionId();
         fetches.onResponse();
+        long bytes = 0;
         for (FetchableTopicResponse topic : fetch.data().responses()) {
             for (PartitionData partition : topic.partitions()) {
                 ReplicaKey key = new ReplicaKey(topic.topicId(), partition.partitionIndex());
                 fetches.complete(key).ifPresent(pending -> pass(pending, partition, frame));
+                bytes += FetchResponse.recordsSize(partition);
             }
         }
+        if (bytes > 0 && bytes < settings.responseBytes() / LARGE_RESPONSE_SHARE) {
+            awaitsCommitUntilMs = lane.nowMs() + COMMIT_WAIT_MS;
+        }
         if (throttle.isActive()) fetches.holdPending(this::isHeld);
-        releaseHeldLater();
-        sendChanges();
+        changes.drainSoon();
     }
 
     /// The partition may append on this thread before this returns, or later. The frame is retained until then.
     private void pass(PendingFetches.Fetch pending, PartitionData data, SharedFrame frame) {
         meter.onFetched(pending.key(), data.highWatermark() - pending.point().fetchOffset());
-        if (!isInSync(pending)) {
-            int bytes = data.records() == null ? 0 : data.records().sizeInBytes();
-            throttle.onCopied(pending.key(), bytes, lane.nowMs());
-        }
+        if (!isInSync(pending)) throttle.onCopied(pending.key(), FetchResponse.recordsSize(data), lane.nowMs());
         FetchResult fetched = LeaderResponses.of(pending.point(), data);
         Partition partition = pending.partition();
         frame.retain();

@@ -52,9 +52,12 @@ public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
 
     @Override
     public void fetchNext(Partition partition, FetchPoint point) {
-        ReplicaFetcher fetcher = fetchers.computeIfAbsent(point.leader(), this::fetcher);
-        ReplicaFetcher before = fetcherOf.put(partition.id(), fetcher);
-        if (before != null && before != fetcher) before.stop(ReplicaKey.of(partition.id()));
+        ReplicaFetcher fetcher = fetcherOf.get(partition.id());
+        if (fetcher == null || fetcher.leader() != point.leader()) {
+            stopFetching(partition.id());
+            fetcher = fetchers.computeIfAbsent(point.leader(), this::fetcher);
+            fetcherOf.put(partition.id(), fetcher);
+        }
         fetcher.fetch(partition, point);
     }
 

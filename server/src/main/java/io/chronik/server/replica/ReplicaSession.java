@@ -1,7 +1,6 @@
 package io.chronik.server.replica;
 
 import io.chronik.base.Lane;
-import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.records.PartitionLookup;
 import io.chronik.server.net.ClientRequest;
@@ -27,24 +26,22 @@ import org.jspecify.annotations.Nullable;
 /// ## Threads
 ///
 /// The session is owned by its own lane. Validating a fetch and recording the follower's position happen on the
-/// partition's lane, through a [WatchedPartition], which then posts events back here. Nothing polls: an idle
-/// partition costs only a periodic refresh that keeps the follower in its ISR.
+/// partition's lane, through a [WatchedPartition], which adds the fetch to the session's [Inbox] when it is ready.
+/// All partitions of a Produce request therefore share one response. Nothing polls: an idle partition costs only a
+/// periodic refresh that keeps the follower in its ISR.
 ///
 /// ## Invariants
 ///
 /// - At most one request waits. A newer request first completes it with an empty response, so a response never
 ///   refers to a fetch from a later request, and the new fetch offsets are recorded without delay.
-/// - A partition has at most one current fetch, which is completed at most once. Every event from a partition names
-///   its fetch, and is dropped unless that is still `WatchedPartition.current`.
+/// - A partition has at most one current fetch, which is completed at most once. A fetch in the inbox is dropped
+///   unless it is still `WatchedPartition.current`.
 /// - Records are read from the partition's published view when the response is built, after checking again that
 ///   this node is the leader in the fetch's epoch.
 ///
 /// A session is not stored. It ends with its connection, and the follower then sends all its fetches again in a new
 /// one.
 final class ReplicaSession {
-    /// A new high watermark is sent with the next records, or on its own after this delay.
-    private static final int NEWS_DELAY_MS = 25;
-
     private final int id;
     private final int replica;
     private final long nodeEpoch;
@@ -57,14 +54,12 @@ final class ReplicaSession {
     private final Map<ReplicaKey, WatchedPartition> watched = new HashMap<>();
     private final ReplicationThrottle throttle;
     private final ReadyFetches ready;
-    /// Deferred, so that the events that are already queued on this lane go into the same response.
-    private final CoalescedTask respond;
+    private final Inbox<PartitionFetch> changed;
     private final CoalescedTask deadline;
     private final CoalescedTask news;
     private final CoalescedTask release;
     private int nextEpoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
     private @Nullable Waiting waiting;
-    private boolean newsDue;
     private long refreshedMs;
     private boolean closed;
 
@@ -88,9 +83,9 @@ final class ReplicaSession {
         this.refreshMs = refreshMs;
         this.throttle = throttle;
         this.ready = new ReadyFetches(throttle);
-        this.respond = new CoalescedTask(lane, this::respondIfDue);
+        this.changed = new Inbox<>(lane, this::onChanged, this::respondIfDue);
         this.deadline = new CoalescedTask(lane, this::onDeadline);
-        this.news = new CoalescedTask(lane, this::onNewsDue);
+        this.news = new CoalescedTask(lane, this::respondIfDue);
         this.release = new CoalescedTask(lane, this::releaseHeld);
         this.refreshedMs = lane.nowMs();
     }
@@ -152,7 +147,7 @@ final class ReplicaSession {
         waiting = new Waiting(request, lane.nowMs() + holdMs(data), data.maxBytes(), opens);
         refreshIdle();
         awaitDeadline();
-        respond.runNext();
+        changed.drainSoon();
     }
 
     /// Limits the wait, because a follower that fetches too rarely would appear to lag.
@@ -169,61 +164,43 @@ final class ReplicaSession {
     private void addFetch(Uuid topicId, FetchPartition requested) {
         ReplicaKey key = new ReplicaKey(topicId, requested.partition());
         ready.forget(key);
-        switch (lookup.find(topicId, requested.partition())) {
+        WatchedPartition known = watched.get(key);
+        // A replica that leads has not been closed, so no other has replaced it.
+        WatchedPartition entry = known != null && known.partition().view().leading() ? known : watch(key);
+        if (entry == null) return;
+        PartitionFetch fetch = new PartitionFetch(entry, replica, nodeEpoch, requested);
+        entry.current = fetch;
+        entry.partition().lane().execute(() -> entry.check(fetch));
+    }
+
+    /// Null if this node has no such replica, in which case the error response is prepared.
+    private @Nullable WatchedPartition watch(ReplicaKey key) {
+        forget(key);
+        return switch (lookup.find(key.topicId(), key.partition())) {
             case PartitionLookup.Found.Missing(Errors error) -> {
-                forget(key);
-                ready.decide(key, FetchResponse.partitionResponse(requested.partition(), error));
+                ready.decide(key, FetchResponse.partitionResponse(key.partition(), error));
+                yield null;
             }
             case PartitionLookup.Found.Local(var partition) -> {
-                WatchedPartition entry = watched.get(key);
-                if (entry == null || entry.partition() != partition) {
-                    forget(key);
-                    entry = new WatchedPartition(key, partition, this::onPartitionChanged);
-                    watched.put(key, entry);
-                }
-                PartitionFetch fetch = new PartitionFetch(entry, replica, nodeEpoch, requested);
-                WatchedPartition checked = entry;
-                checked.current = fetch;
-                partition.lane().execute(() -> {
-                    FollowerCheck check = checked.check(fetch);
-                    lane.execute(() -> onChecked(fetch, check));
-                });
+                WatchedPartition entry = new WatchedPartition(key, partition, changed);
+                watched.put(key, entry);
+                yield entry;
             }
-        }
+        };
     }
 
-    private void onChecked(PartitionFetch fetch, FollowerCheck check) {
-        if (fetch.watched.current != fetch) return;
-        if (check instanceof FollowerCheck.Serve(PartitionView view)) {
-            onView(fetch, view);
-            return;
-        }
-        fetch.errorResponse(check).ifPresent(data -> ready.decide(fetch.watched.key(), data));
-        fetch.watched.current = null;
-        respond.runNext();
-    }
-
-    /// Called on the partition's lane.
-    private void onPartitionChanged(PartitionFetch fetch, PartitionView view) {
-        lane.execute(() -> onView(fetch, view));
-    }
-
-    private void onView(PartitionFetch fetch, PartitionView view) {
-        if (fetch.watched.current != fetch) return;
-        if (fetch.isDue(view)) {
+    private void onChanged(PartitionFetch fetch) {
+        if (!fetch.isCurrent()) return;
+        PartitionView view = fetch.watched.partition().view();
+        if (fetch.rejection != null) {
+            ready.decide(fetch.watched.key(), fetch.rejection);
+            fetch.watched.current = null;
+        } else if (fetch.isDue(view)) {
             boolean catchesUp = view.leading() && !view.assignment().isr().contains(replica);
             ready.addDue(fetch, catchesUp, lane.nowMs());
-            releaseHeldLater();
-            respond.runNext();
         } else if (fetch.hasNews(view)) {
-            ready.addNews(fetch);
-            if (!newsDue) news.runAfter(NEWS_DELAY_MS);
+            ready.addNews(fetch, lane.nowMs());
         }
-    }
-
-    private void onNewsDue() {
-        newsDue = ready.hasNews();
-        respondIfDue();
     }
 
     /// Schedules a check of whichever request is waiting at that time.
@@ -237,25 +214,20 @@ final class ReplicaSession {
     }
 
     private void respondIfDue() {
+        long nowMs = lane.nowMs();
         Waiting now = waiting;
-        if (now == null) return;
-        boolean due = ready.hasDue() || newsDue || now.atOnce || lane.nowMs() >= now.deadlineMs;
-        if (!due) return;
-        waiting = null;
-        newsDue = false;
-        reply(now.request, ready.take(now.maxBytes, lane.nowMs()));
-        releaseHeldLater();
-    }
-
-    private void releaseHeldLater() {
-        if (ready.hasHeld()) release.runAfter(throttle.pauseMs(lane.nowMs()));
+        if (now != null && (ready.hasDue(nowMs) || now.atOnce || nowMs >= now.deadlineMs)) {
+            waiting = null;
+            reply(now.request, ready.take(now.maxBytes, nowMs));
+        } else if (now != null && ready.newsDueMs() < now.deadlineMs) {
+            news.runAfter(ready.newsDueMs() - nowMs);
+        }
+        if (ready.hasHeld()) release.runAfter(throttle.pauseMs(nowMs));
     }
 
     private void releaseHeld() {
-        for (PartitionFetch fetch : ready.takeHeld()) {
-            onView(fetch, fetch.watched.partition().view());
-        }
-        releaseHeldLater();
+        ready.takeHeld().forEach(this::onChanged);
+        respondIfDue();
     }
 
     private void reply(ClientRequest request, List<FetchableTopicResponse> topics) {

@@ -5,7 +5,6 @@ import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.LogEndListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Connects one partition to a follower's session: it listens to the partition and tells the session when the
@@ -13,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 final class WatchedPartition implements HighWatermarkListener, LogEndListener {
     private final ReplicaKey key;
     private final Partition partition;
-    private final BiConsumer<PartitionFetch, PartitionView> session;
+    private final Inbox<PartitionFetch> session;
 
-    /// The fetch that the partition has validated. It is set on this lane, and cleared by the session when the
-    /// fetch is completed. No change in between is missed, because the next fetch starts from the current view.
-    private volatile @Nullable PartitionFetch open;
+    /// The fetch that the session is waiting on. Written on the session's lane.
+    @Nullable
+    volatile PartitionFetch current;
 
-    private @Nullable PartitionFetch notifiedDue;
-    private @Nullable PartitionFetch notifiedNews;
+    /// The last fetch that was valid. No change is missed between two fetches, because each starts from the current
+    /// view.
+    private @Nullable PartitionFetch validated;
+
+    private boolean reportedDue;
+    private boolean reportedNews;
     private boolean listening;
 
-    /// The fetch that the session is waiting on. Owned by the session's lane.
-    @Nullable
-    PartitionFetch current;
-
-    /// `session` is called on this lane when the open fetch has records or new offsets.
-    WatchedPartition(ReplicaKey key, Partition partition, BiConsumer<PartitionFetch, PartitionView> session) {
+    /// A fetch is added to `session` when it is rejected, or has records or new offsets.
+    WatchedPartition(ReplicaKey key, Partition partition, Inbox<PartitionFetch> session) {
         this.key = key;
         this.partition = partition;
         this.session = session;
@@ -44,30 +43,33 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
         return partition;
     }
 
-    FollowerCheck check(PartitionFetch fetch) {
+    /// Validates the fetch, and records the follower's position.
+    void check(PartitionFetch fetch) {
+        validated = null;
         FollowerCheck check = partition.onFollowerFetch(fetch.position);
         if (!listening) {
             listening = true;
             partition.addListener(this);
             partition.addEndListener(this);
         }
-        open = check instanceof FollowerCheck.Serve ? fetch : null;
-        return check;
+        if (check instanceof FollowerCheck.Serve(PartitionView view)) {
+            validated = fetch;
+            reportedDue = false;
+            reportedNews = false;
+            onLogEnd(view);
+        } else {
+            fetch.rejection = fetch.errorResponse(check).orElseThrow();
+            session.add(fetch);
+        }
     }
 
     /// Reports the follower's unchanged position again, so that it stays caught up.
     void refresh() {
-        PartitionFetch fetch = open;
-        if (fetch != null) partition.onFollowerFetch(fetch.position);
-    }
-
-    /// Any thread.
-    void onCompleted() {
-        open = null;
+        PartitionFetch fetch = validated;
+        if (fetch != null && fetch.isCurrent()) partition.onFollowerFetch(fetch.position);
     }
 
     void stop() {
-        open = null;
         partition.removeListener(this);
         partition.removeEndListener(this);
         listening = false;
@@ -81,14 +83,14 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
     /// Notifies the session at most once per fetch for records, and once for new offsets.
     @Override
     public void onLogEnd(PartitionView view) {
-        PartitionFetch fetch = open;
-        if (fetch == null || fetch == notifiedDue) return;
+        PartitionFetch fetch = validated;
+        if (fetch == null || reportedDue || !fetch.isCurrent()) return;
         if (fetch.isDue(view)) {
-            notifiedDue = fetch;
-            session.accept(fetch, view);
-        } else if (fetch != notifiedNews && fetch.hasNews(view)) {
-            notifiedNews = fetch;
-            session.accept(fetch, view);
+            reportedDue = true;
+            session.add(fetch);
+        } else if (!reportedNews && fetch.hasNews(view)) {
+            reportedNews = true;
+            session.add(fetch);
         }
     }
 }

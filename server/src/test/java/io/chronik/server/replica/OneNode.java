@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -45,6 +46,7 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
     final List<FetchPoint> points = new ArrayList<>();
     final List<IsrProposal> proposals = new ArrayList<>();
     final List<AppendOutcome> outcomes = new ArrayList<>();
+    BiConsumer<Partition, FetchPoint> onFetchNext = (_, _) -> {};
     private final FileLogStore store;
 
     OneNode(Path directory) {
@@ -106,6 +108,7 @@ final class OneNode implements AutoCloseable, DiskSyncer.Listener, PartitionPeer
     @Override
     public void fetchNext(Partition partition, FetchPoint point) {
         points.add(point);
+        onFetchNext.accept(partition, point);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.chronik.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Wakeups;
 import io.chronik.replication.FetchPoint;
 import io.chronik.replication.Partition;
 import io.chronik.server.peer.PeerConnection;
@@ -177,6 +178,110 @@ class ReplicaFetcherTest {
         assertThat(leader.askedOffsets(1)).containsExactly(1L);
     }
 
+    /// Opens a session for `count` partitions. Request 1 then waits at the leader.
+    private List<Partition> waitingWith(int count) {
+        List<Partition> partitions = new ArrayList<>();
+        Wakeups.batch(() -> {
+            for (int index = 0; index < count; index++) partitions.add(asking(index));
+        });
+        leader.answer(0, empty());
+        node.onFetchNext = fetcher::fetch;
+        return partitions;
+    }
+
+    private FetchResponseData withEach(PartitionData... data) {
+        FetchResponseData response = with(0, data[0]);
+        for (int index = 0; index < data.length; index++) data[index].setPartitionIndex(index);
+        response.responses().getFirst().setPartitions(List.of(data));
+        return response;
+    }
+
+    @Test
+    void oneRequestAcknowledgesAWholeResponse() {
+        // Given
+        waitingWith(4);
+        PartitionData news = new PartitionData().setRecords(MemoryRecords.EMPTY);
+
+        // When
+        leader.answer(1, withEach(records(1, 0, "a"), records(1, 0, "b"), records(1, 0, "c"), news));
+        Wakeups.batch(node.syncer::runRound);
+        node.time.advance(100);
+
+        // Then
+        assertThat(leader.requests).hasSize(3);
+        assertThat(leader.askedOffsets(2)).containsExactlyInAnyOrder(1L, 1L, 1L, 0L);
+    }
+
+    @Test
+    void aResponseWithoutRecordsIsFollowedByOneRequestAtOnce() {
+        // Given
+        waitingWith(2);
+
+        // When
+        leader.answer(1, withEach(new PartitionData(), new PartitionData()));
+
+        // Then
+        assertThat(leader.requests).hasSize(3);
+        assertThat(leader.askedOffsets(2)).containsExactly(0L, 0L);
+    }
+
+    @Test
+    void aSlowGroupCommitDoesNotHoldUpOtherPartitionsForLong() {
+        // Given
+        waitingWith(2);
+        leader.answer(1, with(0, records(1, 0, "a")));
+
+        // When
+        node.time.advance(9);
+        int beforeTheLimit = leader.requests.size();
+        node.time.advance(1);
+
+        // Then
+        assertThat(beforeTheLimit).isEqualTo(2);
+        assertThat(leader.requests).hasSize(3);
+        assertThat(leader.askedOffsets(2)).isEmpty();
+    }
+
+    @Test
+    void aNewPartitionDoesNotWaitForTheGroupCommit() {
+        // Given
+        waitingWith(2);
+        leader.answer(1, with(0, records(1, 0, "a")));
+
+        // When
+        node.follower(2, 1);
+
+        // Then
+        assertThat(leader.askedOffsets(2)).containsExactly(0L);
+    }
+
+    @Test
+    void afterALargeResponseTheNextIsFetchedDuringTheGroupCommit() {
+        // Given
+        waitingWith(2);
+
+        // When
+        leader.answer(1, with(0, records(1, 0, "x".repeat(1 << 20))));
+
+        // Then
+        assertThat(leader.requests).hasSize(3);
+    }
+
+    @Test
+    void aResponseToAStoppedFetchIsNotTakenForTheOneAfterIt() {
+        // Given
+        Partition partition = waitingWith(1).getFirst();
+        fetcher.stop(ReplicaKey.of(partition.id()));
+        fetcher.fetch(partition, node.points.getLast());
+
+        // When
+        leader.answer(1, with(0, records(1, 0, "late")));
+
+        // Then
+        assertThat(partition.view().log().endOffset()).isZero();
+        assertThat(leader.askedOffsets(3)).containsExactly(0L);
+    }
+
     @Test
     void whatALaterLeaderWroteIsNotTakenFromADeposedOne() {
         // Given
@@ -263,9 +368,9 @@ class ReplicaFetcherTest {
         PendingFetches fetches = new PendingFetches();
         Partition partition = node.follower(0, 1);
         ReplicaKey key = ReplicaKey.of(partition.id());
-        fetches.add(new PendingFetches.Fetch(partition, point(1, 0)));
+        fetches.add(new PendingFetches.Fetch(key, partition, point(1, 0)));
         fetches.send();
-        fetches.add(new PendingFetches.Fetch(partition, point(2, 5)));
+        fetches.add(new PendingFetches.Fetch(key, partition, point(2, 5)));
         fetches.send();
 
         // When

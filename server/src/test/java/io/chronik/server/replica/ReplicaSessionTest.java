@@ -2,6 +2,7 @@ package io.chronik.server.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Wakeups;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
@@ -335,6 +336,80 @@ class ReplicaSessionTest {
         // Then
         assertThat(acknowledging.only().highWatermark()).isEqualTo(1);
         assertThat(acknowledging.only().records().sizeInBytes()).isZero();
+    }
+
+    @Test
+    void thePartitionsOfOneBatchOfAppendsShareAResponse() {
+        // Given
+        List<Partition> partitions = List.of(node.leader(0, 1), node.leader(1, 1), node.leader(2, 1));
+        openSession(at(0, 0), at(1, 0), at(2, 0));
+        Asked asked = fetch();
+
+        // When
+        Wakeups.batch(() -> partitions.forEach(partition -> node.append(partition, "a")));
+
+        // Then
+        assertThat(asked.partitions()).extracting(PartitionData::partitionIndex).containsExactly(0, 1, 2);
+    }
+
+    /// Commits a record of partition 0, and returns the waiting request of a follower that does not know that yet.
+    private Asked committedWithoutTelling(Partition partition) {
+        openSession(at(0, 0), at(1, 0));
+        fetch();
+        node.append(partition, "a");
+        node.syncer.runRound();
+        return fetch(at(0, 1, 1, 1, 0));
+    }
+
+    @Test
+    void aFreshHighWatermarkWaitsForTheNextRecordsOfItsPartition() {
+        // Given
+        Partition partition = node.leader(0, 1);
+        Partition other = node.leader(1, 1);
+        Asked first = committedWithoutTelling(partition);
+
+        // When
+        node.append(other, "b");
+        Asked second = fetch();
+        node.append(partition, "c");
+
+        // Then
+        assertThat(first.only().partitionIndex()).isEqualTo(1);
+        assertThat(second.only().highWatermark()).isEqualTo(1);
+        assertThat(second.only().records().sizeInBytes()).isPositive();
+        Asked third = fetch();
+        node.time.advance(100);
+        assertThat(third.waits()).isTrue();
+    }
+
+    @Test
+    void anOlderHighWatermarkJoinsAnyResponse() {
+        // Given
+        Partition other = node.leader(1, 1);
+        Asked asked = committedWithoutTelling(node.leader(0, 1));
+
+        // When
+        node.time.advance(5);
+        node.append(other, "b");
+
+        // Then
+        assertThat(asked.partitions()).extracting(PartitionData::partitionIndex).containsExactly(1, 0);
+        assertThat(asked.partitions().getLast().highWatermark()).isEqualTo(1);
+    }
+
+    @Test
+    void aReplicaThatWasReopenedIsServedInTheSameSession() {
+        // Given
+        Partition closed = node.leader(0, 1);
+        openSession(at(0, 0));
+        closed.lane().execute(closed::delete);
+        node.append(node.leader(0, 1), "a");
+
+        // When
+        Asked asked = fetch(at(0, 0));
+
+        // Then
+        assertThat(asked.only().records().sizeInBytes()).isPositive();
     }
 
     @Test

@@ -9,7 +9,6 @@ import io.chronik.server.net.tls.Encryption;
 import io.chronik.server.net.tls.OutboundTls;
 import io.chronik.server.net.tls.OutboundTlsHandshake;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -65,9 +64,8 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter impleme
     public void send(ByteBuffer frame) {
         Channel open = channel;
         if (open == null || closing) return;
-        ByteBuf size = open.alloc().ioBuffer(4).writeInt(frame.remaining());
-        var _ = open.write(size, open.voidPromise());
-        open.writeAndFlush(Unpooled.wrappedBuffer(frame)).addListener(sent -> {
+        ByteBuf bytes = open.alloc().ioBuffer(Integer.BYTES + frame.remaining());
+        open.writeAndFlush(bytes.writeInt(frame.remaining()).writeBytes(frame)).addListener(sent -> {
             if (!sent.isSuccess()) breakOff(sent.cause());
         });
     }
