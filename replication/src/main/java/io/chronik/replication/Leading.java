@@ -204,7 +204,7 @@ final class Leading implements ReplicaRole {
             case LEADER -> leaderAcks.add(endOffset, deadlineMs, outcome, reply);
             case ALL -> allAcks.add(endOffset, deadlineMs, outcome, reply);
         }
-        if (acks != Acks.NONE) replica.expireIn(waitMs);
+        if (acks != Acks.NONE) replica.expireAt(deadlineMs);
         afterAppend();
         if (acks == Acks.NONE) reply.on(outcome);
     }
@@ -287,7 +287,7 @@ final class Leading implements ReplicaRole {
         leaderAcks.expire(nowMs, new AppendOutcome.TimedOut());
         allAcks.expire(nowMs, progress.hasEnoughInSync() ? new AppendOutcome.TimedOut() : tooFewInSync());
         // Check at a fixed interval, so that an append with a very long timeout does not delay the others' expiry.
-        if (!leaderAcks.isEmpty() || !allAcks.isEmpty()) replica.expireIn(EXPIRY_CHECK_MS);
+        if (!leaderAcks.isEmpty() || !allAcks.isEmpty()) replica.expireAt(nowMs + EXPIRY_CHECK_MS);
     }
 
     // ---- Followers ----

@@ -80,7 +80,8 @@ final class ReplicaProgress {
 
     /// Everything below `endOffset` is durable on the leader. Returns whether the high watermark advanced.
     boolean advanceSelf(long endOffset) {
-        ownDurableEnd = Math.max(ownDurableEnd, endOffset);
+        if (endOffset <= ownDurableEnd) return false;
+        ownDurableEnd = endOffset;
         return moveHighWatermark();
     }
 

@@ -85,12 +85,11 @@ final class ReplicaState {
         return ++lastFetchId;
     }
 
-    /// Schedules the leader's check for expired appends in at most `delayMs`.
-    void expireIn(int delayMs) {
-        long dueMs = lane.nowMs() + delayMs;
+    /// Schedules the leader's check for expired appends no later than `dueMs` on the lane's clock.
+    void expireAt(long dueMs) {
         if (dueMs >= nextExpiryMs) return;
         nextExpiryMs = dueMs;
-        lane.after(delayMs, () -> {
+        lane.after(Math.max(0, dueMs - lane.nowMs()), () -> {
             nextExpiryMs = Long.MAX_VALUE;
             if (role instanceof Leading leading) leading.expire();
         });
@@ -123,11 +122,12 @@ final class ReplicaState {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // A log publishes a new view for each change.
     private void onSynced(SyncTask task) {
         if (isClosed()) return;
         log.onSynced(task);
         if (role instanceof Leading leading) leading.advanceSelf();
-        publish();
+        if (view.log() != log.view()) publish(); // Unless the high watermark has moved, which publishes.
         if (role instanceof Following following) following.onSynced();
     }
 

@@ -126,10 +126,7 @@ public final class ClientApis {
 
     private record NoMeter() implements ProduceMeter {
         @Override
-        public void onProduced(String topic, int sizeBytes) {}
-
-        @Override
-        public void onProduceFailed(String topic) {}
+        public void onProduced(String topic, int batches, int failed, long sizeBytes) {}
     }
 
     /// A coordinator's thread stands still in [#append] until it is its turn on the partition's lane.

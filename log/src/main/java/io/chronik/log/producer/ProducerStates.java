@@ -70,17 +70,19 @@ public final class ProducerStates {
             return rejected(Errors.INVALID_PRODUCER_EPOCH, entry, epoch, firstSequence);
         }
         boolean sameEpoch = entry != null && epoch == entry.epoch();
-        Optional<AppendResult> other =
-                entry != null && sameEpoch ? duplicate(entry, buffer, at, logAppendTime) : Optional.empty();
-        if (other.isEmpty()) other = checkTransaction(buffer, at).map(AppendResult.class::cast);
-        if (other.isPresent()) return other;
+        int expected = entry != null && sameEpoch ? BatchHeader.sequenceAfter(entry.lastSequence(), 1) : 0;
+        if (entry != null && sameEpoch && firstSequence != expected) {
+            Optional<AppendResult> duplicate = duplicate(entry, buffer, at, logAppendTime);
+            if (duplicate.isPresent()) return duplicate;
+        }
+        Optional<Rejected> outsideTransaction = verified.check(entry, buffer, at);
+        if (outsideTransaction.isPresent()) return Optional.of(outsideTransaction.get());
         if (entry == null || (sameEpoch && entry.batches().isEmpty())) {
             boolean overtakes = rejectedBatches.mustPrecede(buffer, at)
                     || (firstSequence > 0 && (complete || verified.startSequences(buffer, at)));
             if (overtakes) return Optional.of(new Rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, unknown(buffer, at)));
             return entry == null ? checkMemory(buffer, at) : Optional.empty();
         }
-        int expected = sameEpoch ? BatchHeader.sequenceAfter(entry.lastSequence(), 1) : 0;
         return firstSequence == expected
                 ? Optional.empty()
                 : rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, entry, epoch, firstSequence);
@@ -240,7 +242,8 @@ public final class ProducerStates {
         boolean mirrored = MirroredProducerIds.contains(producerId);
         if (mirrored && !BatchHeader.isTransactional(buffer, at) && !BatchHeader.isControl(buffer, at)) return;
         short epoch = BatchHeader.producerEpoch(buffer, at);
-        ProducerEntry known = entries.getOrDefault(producerId, ProducerEntry.of(producerId, epoch));
+        ProducerEntry known = entries.get(producerId);
+        if (known == null) known = ProducerEntry.of(producerId, epoch);
         verified.remove(producerId);
         rejectedBatches.remove(producerId);
         if (BatchHeader.isControl(buffer, at)) {

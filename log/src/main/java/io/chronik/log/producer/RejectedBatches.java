@@ -28,7 +28,7 @@ final class RejectedBatches {
     }
 
     void remove(long producerId) {
-        byProducer.remove(producerId);
+        if (!byProducer.isEmpty()) byProducer.remove(producerId);
     }
 
     void clear() {

@@ -26,7 +26,7 @@ final class VerifiedTransactions {
     }
 
     void remove(long producerId) {
-        byProducer.remove(producerId);
+        if (!byProducer.isEmpty()) byProducer.remove(producerId);
     }
 
     void clear() {

@@ -1,24 +1,29 @@
 package io.chronik.server.lane;
 
 import io.chronik.base.Lane;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /// A [Lane] without a thread of its own. The thread that adds an event to an idle lane runs the queue, up to a
 /// limit per turn, and hands the rest to the workers. So an event usually runs on the thread that caused it,
-/// without a context switch.
+/// without a context switch, and without being queued.
 ///
 /// The queue is unbounded, but its sources are bounded: requests in flight, group commits and timers.
 final class CallerRunsLane implements Lane {
     private static final int EVENTS_PER_TURN = 128;
 
+    /// A thread runs the lane, and no event waits.
+    private static final Queued RUNNING = new Queued(() -> {}, null);
+
     private final String name;
     private final Lanes lanes;
     private final Clock clock;
-    private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
-    /// The number of unfinished events. The thread that raises it from 0 runs the queue.
-    private final AtomicInteger unfinished = new AtomicInteger();
+
+    /// Null if the lane is idle. Otherwise the events that wait, newest first, down to [#RUNNING].
+    private final AtomicReference<@Nullable Queued> newest = new AtomicReference<>();
+
+    private record Queued(Runnable event, @Nullable Queued next) {}
 
     /// Calls `event` back after a while, on any thread.
     interface Clock {
@@ -33,16 +38,35 @@ final class CallerRunsLane implements Lane {
 
     @Override
     public void execute(Runnable event) {
-        events.add(event);
-        if (unfinished.getAndIncrement() == 0) drain();
+        while (!newest.compareAndSet(null, RUNNING)) {
+            Queued before = newest.get();
+            if (before != null && newest.compareAndSet(before, new Queued(event, before))) return;
+        }
+        run(event);
+        drain(null);
     }
 
-    private void drain() {
-        for (int run = 0; run < EVENTS_PER_TURN; run++) {
-            run(events.remove());
-            if (unfinished.decrementAndGet() == 0) return;
+    /// Runs the events from `taken` on, and then those that have been queued since.
+    private void drain(@Nullable Queued taken) {
+        Queued next = taken;
+        for (int run = 1; next != null || !newest.compareAndSet(RUNNING, null); run++) {
+            if (next == null) next = takeOldestFirst();
+            if (run == EVENTS_PER_TURN) {
+                Queued rest = next;
+                lanes.continueLater(() -> drain(rest));
+                return;
+            }
+            run(next.event);
+            next = next.next;
         }
-        lanes.continueLater(this::drain);
+    }
+
+    private Queued takeOldestFirst() {
+        Queued oldest = null;
+        for (Queued at = newest.getAndSet(RUNNING); at != null && at.next != null; at = at.next) {
+            oldest = new Queued(at.event, oldest);
+        }
+        return Objects.requireNonNull(oldest);
     }
 
     private void run(Runnable event) {

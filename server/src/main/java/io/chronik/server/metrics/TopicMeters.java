@@ -43,6 +43,12 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
         /// The number of consecutive scrapes that did not find the topic on this node.
         volatile int absences;
 
+        void addProduced(int batches, int failed, long sizeBytes) {
+            produces.add(batches);
+            bytesIn.add(sizeBytes);
+            if (failed > 0) failedProduces.add(failed);
+        }
+
         long sum(Counter counter) {
             return switch (counter) {
                 case BYTES_IN -> bytesIn.sum();
@@ -67,21 +73,9 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
     }
 
     @Override
-    public void onProduced(String topic, int sizeBytes) {
-        Counts counts = of(topic);
-        counts.produces.increment();
-        counts.bytesIn.add(sizeBytes);
-        all.produces.increment();
-        all.bytesIn.add(sizeBytes);
-    }
-
-    @Override
-    public void onProduceFailed(String topic) {
-        Counts counts = of(topic);
-        counts.produces.increment();
-        counts.failedProduces.increment();
-        all.produces.increment();
-        all.failedProduces.increment();
+    public void onProduced(String topic, int batches, int failed, long sizeBytes) {
+        of(topic).addProduced(batches, failed, sizeBytes);
+        all.addProduced(batches, failed, sizeBytes);
     }
 
     @Override

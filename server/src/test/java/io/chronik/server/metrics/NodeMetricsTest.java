@@ -58,8 +58,8 @@ class NodeMetricsTest {
         // Given
         NodeMetrics metrics = new NodeMetrics(() -> Optional.of(STATE));
         // When
-        metrics.produced().onProduced("a", 1000);
-        metrics.produced().onProduceFailed("a");
+        metrics.produced().onProduced("a", 1, 0, 1000);
+        metrics.produced().onProduced("a", 1, 1, 0);
         metrics.fetched().onFetched("a", 300);
         metrics.network().onConnections("PLAINTEXT", 1);
         for (int i = 0; i < 100; i++) metrics.network().onResponse(ApiKeys.PRODUCE, 50, 60, 1000, 5_000_000, 1000);
@@ -129,7 +129,7 @@ class NodeMetricsTest {
         // Given
         AtomicReference<State> state = new AtomicReference<>(STATE);
         NodeMetrics metrics = new NodeMetrics(() -> Optional.ofNullable(state.get()));
-        metrics.produced().onProduced("a", 1000);
+        metrics.produced().onProduced("a", 1, 0, 1000);
         assertThat(scrape(metrics)).contains("bytesin_total{topic=\"a\"} 1000.0");
         // When
         state.set(new State(STATE.nodes(), List.of(), List.of(), true, 0, 0, 0, 0, STATE.raft()));
@@ -138,7 +138,7 @@ class NodeMetricsTest {
             assertThat(scrape(metrics)).contains("bytesin_total 1000.0").doesNotContain("{topic=\"a\"}");
         // When another topic has the name
         state.set(STATE);
-        metrics.produced().onProduced("a", 7);
+        metrics.produced().onProduced("a", 1, 0, 7);
         // Then
         assertThat(scrape(metrics)).contains("bytesin_total{topic=\"a\"} 7.0").contains("bytesin_total 1007.0");
     }
@@ -166,7 +166,7 @@ class NodeMetricsTest {
     @Test
     void topicsBeyondTheBoundAreInTheSumsOnly() throws Exception {
         NodeMetrics metrics = new NodeMetrics(Optional::empty);
-        IntStream.range(0, 5000).forEach(i -> metrics.produced().onProduced("t" + i, 1));
+        IntStream.range(0, 5000).forEach(i -> metrics.produced().onProduced("t" + i, 1, 0, 1));
         String text = scrape(metrics);
         assertThat(text).contains("kafka_server_brokertopicmetrics_bytesin_total 5000.0");
         assertThat(text.lines().filter(line -> line.startsWith("kafka_server_brokertopicmetrics_bytesin_total{")))

@@ -359,12 +359,9 @@ class ReplicatedReadsTest {
         Partition partition = node.leader(0, 1);
         ProduceMeter broken = new ProduceMeter() {
             @Override
-            public void onProduced(String topic, int bytes) {
+            public void onProduced(String topic, int batches, int failed, long sizeBytes) {
                 throw new IllegalStateException("cannot count");
             }
-
-            @Override
-            public void onProduceFailed(String topic) {}
         };
 
         // When

@@ -20,7 +20,7 @@ public interface BatchCheck {
     /// @return the error for the producer, or empty to append the batch
     CompletableFuture<Optional<Rejected>> check(ByteBuffer batch, long connectionId);
 
-    /// Finds the check of a topic. It is called for every produced batch, on any event loop.
+    /// Finds the check of a topic. It is called for every topic of a Produce request, on any event loop.
     interface Source {
         Source NONE = (_, _) -> null;
 

@@ -1,6 +1,7 @@
 package io.chronik.server.api.records;
 
 import io.chronik.log.batch.AppendResult.Rejected;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.Partition;
 import io.chronik.server.logging.RateLimitedLogger;
 import java.util.Map;
@@ -40,22 +41,24 @@ final class CheckedBatches {
     private record Key(long connectionId, Partition partition) {}
 
     private final BatchCheck.Source checks;
-    private final PartitionLookup lookup;
 
     /// Completes when the newest waiting batch has been released.
     private final Map<Key, CompletableFuture<?>> lastWaiting = new ConcurrentHashMap<>();
 
-    CheckedBatches(BatchCheck.Source checks, PartitionLookup lookup) {
+    CheckedBatches(BatchCheck.Source checks) {
         this.checks = checks;
-        this.lookup = lookup;
+    }
+
+    @Nullable
+    BatchCheck forTopic(ClusterImage image, String topic) {
+        return checks.forTopic(image, topic);
     }
 
     /// The check to [#submit] a batch with, or null if the batch can be appended right away. Earlier batches can be
     /// waiting even if the topic's check has been switched off since.
     @Nullable
-    BatchCheck find(long connectionId, Partition partition) {
-        BatchCheck check = checks.forTopic(lookup.image(), partition.id().topic());
-        if (check != null) return check;
+    BatchCheck find(@Nullable BatchCheck ofTopic, long connectionId, Partition partition) {
+        if (ofTopic != null) return ofTopic;
         return !lastWaiting.isEmpty() && lastWaiting.containsKey(new Key(connectionId, partition)) ? ACCEPT : null;
     }
 

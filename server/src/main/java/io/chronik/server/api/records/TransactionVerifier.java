@@ -1,5 +1,6 @@
 package io.chronik.server.api.records;
 
+import io.chronik.base.Wakeups;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.api.ErrorMapping;
@@ -88,12 +89,12 @@ public final class TransactionVerifier {
                 .map(partition -> partition.id().topicPartition())
                 .collect(Collectors.toSet());
         var _ = answer(writer, names, adds)
-                .whenComplete((errors, failure) -> asked.forEach((partition, view) -> {
+                .whenComplete((errors, failure) -> Wakeups.batch(() -> asked.forEach((partition, view) -> {
                     Errors error = failure == null
                             ? errors.getOrDefault(partition.id().topicPartition(), Errors.UNKNOWN_SERVER_ERROR)
                             : ErrorMapping.of(failure);
                     partition.lane().execute(() -> onAnswer(writer, adds, partition, view, error));
-                }));
+                })));
     }
 
     /// Never throws: this may run on any lane, and the waiting appends must get a result.

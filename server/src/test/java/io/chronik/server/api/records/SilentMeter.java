@@ -3,10 +3,7 @@ package io.chronik.server.api.records;
 /// Counts nothing.
 public final class SilentMeter implements ProduceMeter, FetchMeter {
     @Override
-    public void onProduced(String topic, int bytes) {}
-
-    @Override
-    public void onProduceFailed(String topic) {}
+    public void onProduced(String topic, int batches, int failed, long sizeBytes) {}
 
     @Override
     public void onFetched(String topic, int bytes) {}
