@@ -36,7 +36,11 @@ fetch() {
   cp "$pom" "$peer/"
 }
 fetch kafka "Apache Kafka"
-if [ "${1:-}" = compare ]; then fetch mirrormaker "MirrorMaker 2"; fi
+if [ "${1:-}" = compare ]; then
+  fetch mirrormaker "MirrorMaker 2"
+  integration-tests/clients/python/install.sh ||
+    echo "bench: warning: confluent-kafka could not be installed, so the cases app-librdkafka-* will fail" >&2
+fi
 
 # The clients' heap is touched before anything is measured: the first use of a page is expensive on a virtual machine.
 heap=(-Xmx2g)
@@ -48,5 +52,5 @@ exec "$JAVA_HOME/bin/java" "${heap[@]}" -XX:+UseParallelGC --enable-native-acces
   --sun-misc-unsafe-memory-access=allow \
   -Dlogback.configurationFile=logback.xml -Dbench.home="$home" -Dbench.commit="$(git rev-parse --short HEAD 2>/dev/null || echo unknown)" \
   -Dbench.distribution="$home/$(distribution)" -Dbench.kafka.classpath="$peers/kafka-peer/classpath" \
-  -Dbench.mirrormaker.classpath="$peers/mirrormaker-peer/classpath" \
+  -Dbench.mirrormaker.classpath="$peers/mirrormaker-peer/classpath" -Dbench.python="$peers/python/venv/bin/python" \
   -cp "bench/target/classes:$(cat bench/target/bench.classpath)" io.chronik.bench.Bench "$@"

@@ -2,6 +2,7 @@ package io.chronik.bench;
 
 import io.chronik.bench.broker.Directories;
 import io.chronik.bench.broker.KafkaRecipe;
+import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.probe.DiskProbe;
@@ -22,13 +23,13 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// Measures Chronik and Kafka in turns, saves the results, and renders the tables of bench/README.md and
-/// bench/RESULTS.md.
+/// Measures Chronik and Kafka in turns, saves the results, and renders the tables.
 @Command(
         name = "compare",
         mixinStandardHelpOptions = true,
@@ -36,13 +37,16 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  ./chronik bench compare                                 everything, about six hours",
+            "  ./chronik bench compare                                 everything, about eight hours",
+            "  ./chronik bench compare --case 'app-*' --app-seconds 15",
             "  ./chronik bench compare --case 'sync-*' --pairs 3 --no-save",
             "  ./chronik bench compare --case start-stop --only chronik --no-save"
         })
 final class CompareCommand implements Callable<Integer> {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+    private static final List<String> HEAP_VARIABLES = List.of("CHRONIK_HEAP_OPTS", "KAFKA_HEAP_OPTS");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -53,8 +57,13 @@ final class CompareCommand implements Callable<Integer> {
     @Option(names = "--pairs", description = "Runs of each broker and case (default: ${DEFAULT-VALUE}).")
     private int pairs = 5;
 
-    @Option(names = "--seconds", description = "Measured part of each run (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seconds",
+            description = "Measured part of each run, except in app-* (default: ${DEFAULT-VALUE}).")
     private double seconds = 2;
+
+    @Mixin
+    private ApplicationOptions applications = new ApplicationOptions(ApplicationRun.FULL_SECONDS, 40);
 
     @Option(
             names = "--faults",
@@ -95,14 +104,14 @@ final class CompareCommand implements Callable<Integer> {
         if (!unsaved) results.addLimits(MachineProbe.flat(MachineProbe.run(work)));
         Path directory = Bench.home().resolve(warmPages ? "bench/results/warm" : "bench/results");
         Path file = Files.createDirectories(directory).resolve(stamp + "-" + Bench.commit() + ".json");
-        Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, kafkaFaults);
+        Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, kafkaFaults, applications);
         List<String> failures = new SideBySide(work, warmPages, plan, this::taking).measure(selected, results, () -> {
             if (!unsaved) results.write(file);
         });
         System.out.println(new Table(List.of(results)).renderMeasured());
         if (!unsaved) {
-            new Pages(Bench.home().resolve("bench")).rewrite();
-            System.out.println("written: " + Bench.home().relativize(file) + ", bench/README.md and bench/RESULTS.md");
+            new Pages(Bench.home()).rewrite();
+            System.out.println("written: " + Bench.home().relativize(file) + " and the tables");
         }
         failures.forEach(System.out::println);
         return failures.isEmpty() ? 0 : 1;
@@ -115,10 +124,14 @@ final class CompareCommand implements Callable<Integer> {
                 throw new ParameterException(
                         spec.commandLine(), "--only takes one of " + Cases.BROKERS + ", not " + broker);
         }
-        if (pairs < 1 || seconds <= 0 || faults < 1 || kafkaFaults < 1 || quietMinutes < 1)
+        if (pairs < 1 || seconds <= 0 || faults < 1 || kafkaFaults < 1 || quietMinutes < 1 || !applications.isValid())
+            throw new ParameterException(
+                    spec.commandLine(), "--pairs, --faults, --kafka-faults and all durations must be more than 0");
+        if (!unsaved && HEAP_VARIABLES.stream().anyMatch(name -> System.getenv(name) != null))
             throw new ParameterException(
                     spec.commandLine(),
-                    "--pairs, --seconds, --faults, --kafka-faults and --quiet-minutes cannot be so small");
+                    "the tables are for the default heap: add --no-save, or unset "
+                            + String.join(" and ", HEAP_VARIABLES));
         return Bench.selected(spec, Cases.all(quietMinutes), cases);
     }
 
@@ -134,10 +147,13 @@ final class CompareCommand implements Callable<Integer> {
         facts.put("commit", Bench.commit());
         facts.put("pairs", pairs);
         facts.put("secondsOfARun", seconds);
+        facts.put("appSeconds", applications.maxSeconds());
         facts.put("faults", faults);
         facts.put("kafkaFaults", kafkaFaults);
         facts.put("warmPages", warmPages);
-        facts.put("chronik", "the distribution of this commit, bin/chronik start with its defaults, --http off");
+        facts.put(
+                "chronik",
+                "the distribution of this commit, bin/chronik start with its defaults, --http off; for loads, no initial rebalance delay");
         facts.put(
                 "kafka",
                 "4.4.0, flags " + KafkaRecipe.FLAGS + ", settings " + new TreeMap<>(KafkaRecipe.SINGLE_NODE)

@@ -22,12 +22,12 @@ import java.util.Map;
 final class Comparison {
     /// `pairs` runs of each broker, of `seconds`. What comes in series comes `faults` times for Chronik and
     /// `kafkaFaults` times for Kafka, which takes ten times as long, spread over two rounds.
-    record Plan(int pairs, double seconds, int faults, int kafkaFaults) {
+    record Plan(int pairs, double seconds, int faults, int kafkaFaults, ApplicationOptions applications) {
         private static final int SERIES_ROUNDS = 2;
 
         int rounds(Case each) {
             return switch (each) {
-                case Case.Load _ -> pairs;
+                case Case.Load _, Case.App _ -> pairs;
                 case Case.Lifecycle lifecycle -> Math.min(pairs, lifecycle.rounds());
                 case Case.Series _ -> Math.min(pairs, SERIES_ROUNDS);
             };
@@ -96,11 +96,17 @@ final class Comparison {
 
     void measure(Case each, List<String> brokers) {
         if (each instanceof Case.Load load && !Cases.isSustained(load.name())) warmUp(load, brokers);
-        for (int round = 0; round < plan.rounds(each); round++) round(each, brokers, round);
+        for (int round = 0; round < plan.rounds(each); round++) round(each, Plan.order(brokers, round), round);
+        finish(each);
     }
 
-    void round(Case each, List<String> brokers, int round) {
-        for (String broker : Plan.order(brokers, round)) run(each, broker, round);
+    void round(Case each, List<String> brokersInOrder, int round) {
+        for (String broker : brokersInOrder) run(each, broker, round);
+    }
+
+    /// Frees the disk space of the backlogs.
+    void finish(Case each) {
+        if (each instanceof Case.App app && app.hasBacklog()) fleet.discardAll();
     }
 
     /// A short run of each that does not count: the clients' code for this load gets compiled, too.
@@ -118,6 +124,7 @@ final class Comparison {
         try {
             switch (each) {
                 case Case.Load load -> add(each, broker, fleet.load(broker, load, plan.seconds));
+                case Case.App app -> add(each, broker, fleet.application(broker, plan.applications.run(app, round)));
                 case Case.Lifecycle lifecycle -> {
                     fleet.pauseAll();
                     add(each, broker, lifecycle.run().of(recipe(broker), work));

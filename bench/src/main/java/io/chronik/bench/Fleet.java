@@ -5,6 +5,7 @@ import io.chronik.bench.broker.BrokerProcess;
 import io.chronik.bench.broker.Brokers;
 import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.broker.SecuredBroker;
+import io.chronik.bench.cases.ApplicationRun;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Clusters;
 import io.chronik.bench.load.Measured;
@@ -13,13 +14,15 @@ import io.chronik.bench.load.RawProducers.Shape;
 import io.chronik.bench.load.SecuredAccess;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
-import java.io.IOException;
+import io.chronik.bench.machine.DeviceFigures;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /// The brokers and clusters of a comparison. One runs at a time, and the others are paused with SIGSTOP, so each
 /// keeps its compiled code and none takes resources from another.
@@ -33,6 +36,8 @@ final class Fleet implements AutoCloseable {
     private final Path work;
     private final PageReservoir pages;
     private final Map<Key, Brokers> started = new LinkedHashMap<>();
+
+    private final Set<Key> warm = new HashSet<>();
 
     private record Key(String name, int nodes, boolean secured) {}
 
@@ -53,37 +58,51 @@ final class Fleet implements AutoCloseable {
     /// starts and warms it up the first time. Before: all that others
     /// wrote is on disk. After: the files of the run's topic are gone, and their pages in the reservoir.
     Measured load(String name, Case.Load load, double seconds) {
-        pauseAll();
-        Brokers broker = brokers(new Key(name, load.nodes(), load.secured()));
-        awaitService(broker);
-        settle();
-        if (load.cold()) broker.forgetPages();
+        Key key = new Key(name, load.nodes(), load.secured());
+        Brokers brokers = runOnly(key);
+        if (warm.add(key))
+            System.out.println(key.name + (key.nodes == 1 ? "" : ", " + key.nodes + " nodes")
+                    + (key.secured ? ", secured" : "") + ": warmed up in " + warmUp(key, brokers.target()) + " rounds");
+        return measure(brokers, load.cold(), () -> load.run().on(brokers.target(), load.nodes() * seconds));
+    }
+
+    /// The same for an application, which warms the broker up with its own load.
+    Measured application(String name, ApplicationRun run) {
+        Brokers brokers = runOnly(new Key(name, run.app().nodes(), false));
+        run.prepare(brokers.target(), work);
+        boolean cold = run.app().hasBacklog();
+        Measured measured = measure(brokers, cold, () -> run.on(brokers.target(), work));
+        // Otherwise the next broker would have to reclaim these pages.
+        if (cold) brokers.forgetPages();
+        return measured;
+    }
+
+    private Measured measure(Brokers brokers, boolean cold, Supplier<Measured> run) {
+        DeviceFigures.sync();
+        if (cold) brokers.forgetPages();
         pages.refill();
-        long sizeBytes = broker.sizeBytes();
+        long sizeBytes = brokers.sizeBytes();
         try {
-            return pages.during(() -> load.run().on(broker.target(), load.nodes() * seconds));
+            return pages.during(run);
         } finally {
-            awaitDeletion(broker, sizeBytes + OWN_BYTES);
+            awaitDeletion(brokers, sizeBytes + OWN_BYTES);
             pages.refill();
         }
     }
 
-    private Brokers brokers(Key key) {
-        Brokers before = started.get(key);
-        if (before != null) {
-            before.resume();
-            return before;
-        }
-        Brokers brokers = start(key);
-        started.put(key, brokers);
+    /// Pauses all others, and starts or resumes these brokers. Returns when they serve.
+    private Brokers runOnly(Key key) {
+        started.forEach((other, brokers) -> {
+            if (!other.equals(key)) brokers.pause();
+        });
+        Brokers brokers = started.computeIfAbsent(key, this::start);
+        brokers.resume();
         awaitService(brokers);
-        System.out.println(key.name + (key.nodes == 1 ? "" : ", " + key.nodes + " nodes")
-                + (key.secured ? ", secured" : "") + ": warmed up in " + warmUp(key, brokers.target()) + " rounds");
         return brokers;
     }
 
     private Brokers start(Key key) {
-        Recipe recipe = recipe(key.name);
+        Recipe recipe = recipe(key.name).withoutRebalanceDelay();
         if (key.secured) return SecuredBroker.start(recipe, work);
         return key.nodes == 1 ? BrokerProcess.start(recipe, work) : BrokerCluster.start(recipe, work, key.nodes);
     }
@@ -96,7 +115,14 @@ final class Fleet implements AutoCloseable {
 
     void pauseAll() {
         started.values().forEach(Brokers::pause);
-        settle();
+        DeviceFigures.sync();
+    }
+
+    /// Kills all brokers and deletes their files. Later runs start new ones.
+    void discardAll() {
+        started.values().forEach(Brokers::close);
+        started.clear();
+        warm.clear();
     }
 
     private static void awaitService(Brokers brokers) {
@@ -120,15 +146,6 @@ final class Fleet implements AutoCloseable {
         });
     }
 
-    /// What was written is on disk: the next run does not pay for it.
-    private static void settle() {
-        try {
-            new ProcessBuilder(List.of("sync")).start().waitFor();
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     /// Gives up after some seconds: the first run of the consume case leaves its topic on purpose.
     private static void awaitDeletion(Brokers broker, long sizeBytes) {
         long endNs = System.nanoTime() + DELETION_NS;
@@ -137,7 +154,7 @@ final class Fleet implements AutoCloseable {
 
     @Override
     public void close() {
-        started.values().forEach(Brokers::close);
+        discardAll();
         pages.close();
     }
 }

@@ -9,14 +9,20 @@ import io.chronik.bench.report.HeadlineTable;
 import io.chronik.bench.report.Regressions;
 import io.chronik.bench.report.Results;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/// Measures the rows of `quick` beside another build of Chronik instead of Kafka.
+/// Measures the rows of `quick`, or other cases, beside another build of Chronik instead of Kafka.
 @Command(
         name = "guard",
         mixinStandardHelpOptions = true,
@@ -26,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  ./chronik bench guard chronik-0.1.0.tar.gz",
+            "  ./chronik bench guard chronik-0.1.0.tar.gz --case 'sync-*' --pairs 4 --seconds 2",
             "",
             "Exit code: 0 nothing is lost, 1 something is or could not be measured, 2 called wrongly."
         })
@@ -33,34 +40,71 @@ final class GuardCommand implements Callable<Integer> {
     private static final int MAX_PAIRS = 5;
     private static final List<String> BOTH = List.of(Cases.CHRONIK, Regressions.BEFORE);
 
+    @Spec
+    private @Nullable CommandSpec spec;
+
     @Parameters(paramLabel = "TAR_GZ", description = "The distribution to compare with.")
     private Path tarball = Path.of("");
+
+    @Option(names = "--case", description = "Names or globs; the cases of quick without. May be repeated.")
+    private List<String> cases = new ArrayList<>();
+
+    @Option(names = "--pairs", description = "Runs of each build and case, at least (default: ${DEFAULT-VALUE}).")
+    private int pairs = 1;
+
+    @Option(
+            names = "--seconds",
+            description = "Measured part of each run, except in app-* (default: ${DEFAULT-VALUE}).")
+    private double seconds = 1;
+
+    @Mixin
+    private ApplicationOptions applications = new ApplicationOptions(2, 3);
 
     @Option(names = "--work-dir", description = "Where the brokers write.")
     private Path work = Bench.defaultWork();
 
     @Override
     public Integer call() {
+        List<Case> selected = selected();
         Map<String, Recipe> recipes =
                 Map.of(Regressions.BEFORE, recipe(tarball), Cases.CHRONIK, recipe(Distribution.tarball()));
         Results results = new Results(Map.of());
         Regressions losses = new Regressions(results);
         boolean lost = false;
         try (Fleet fleet = new Fleet(recipes, work, false)) {
-            Comparison comparison =
-                    new Comparison(fleet, recipes, work, new Comparison.Plan(MAX_PAIRS, 1, 0, 0), results);
-            for (Case each : HeadlineTable.casesOfOneNode()) {
-                // One pair without a loss settles it.
+            Comparison.Plan plan = new Comparison.Plan(pairs, seconds, 0, 0, applications);
+            Comparison comparison = new Comparison(fleet, recipes, work, plan, results);
+            // The order alternates across cases too, because a case may have only one pair.
+            int allPairs = 0;
+            for (Case each : selected) {
                 int pair = 0;
-                do {
-                    comparison.round(each, BOTH, pair++);
-                } while (pair < MAX_PAIRS && !losses.of(each.name()).isEmpty());
+                // One pair without a loss settles it.
+                while (pair < pairs
+                        || (pair < MAX_PAIRS && !losses.of(each.name()).isEmpty()))
+                    comparison.round(each, Comparison.Plan.order(BOTH, allPairs++), pair++);
+                comparison.finish(each);
+                losses.ratios(each.name()).forEach(System.out::println);
                 losses.of(each.name()).forEach(System.out::println);
                 lost |= !losses.of(each.name()).isEmpty();
             }
         }
         System.out.println(lost ? "speed is lost" : "no row has lost more than a third");
         return lost ? 1 : 0;
+    }
+
+    private List<Case> selected() {
+        if (spec == null) throw new IllegalStateException("picocli did not set the command");
+        if (pairs < 1 || seconds <= 0 || !applications.isValid())
+            throw new ParameterException(spec.commandLine(), "--pairs and all durations must be more than 0");
+        if (cases.isEmpty()) return HeadlineTable.casesOfOneNode();
+        List<Case> selected = Bench.selected(spec, Cases.all(), cases);
+        for (Case each : selected) {
+            if (each instanceof Case.Series)
+                throw new ParameterException(
+                        spec.commandLine(),
+                        each.name() + " injects faults: only ./chronik bench compare can measure it");
+        }
+        return selected;
     }
 
     private Recipe recipe(Path packed) {

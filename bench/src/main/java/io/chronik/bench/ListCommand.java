@@ -13,6 +13,7 @@ final class ListCommand implements Callable<Integer> {
         for (Case each : Cases.all()) {
             String kind = switch (each) {
                 case Case.Load _ -> "load";
+                case Case.App app -> app.hasBacklog() ? "load (compare only)" : "load";
                 case Case.Lifecycle _ -> "lifecycle (compare only)";
                 case Case.Series _ -> "faults (compare only)";
             };

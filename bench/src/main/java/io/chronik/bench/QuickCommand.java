@@ -28,11 +28,13 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  ./chronik bench quick",
-            "  ./chronik bench quick --case 'produce-*' --pairs 1    about two minutes",
+            "  ./chronik bench quick --case 'app-full-*' --pairs 1    about two minutes",
             "",
             "Exit code: 0 all cases were measured, 1 one failed, 2 called wrongly."
         })
 final class QuickCommand implements Callable<Integer> {
+    private static final int MAX_WARM_UP_SECONDS = 20;
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -43,7 +45,7 @@ final class QuickCommand implements Callable<Integer> {
     private int pairs = 3;
 
     @Option(names = "--seconds", description = "Measured part of each run (default: ${DEFAULT-VALUE}).")
-    private double seconds = 2;
+    private double seconds = 5;
 
     @Option(names = "--work-dir", description = "Where the brokers write.")
     private Path work = Bench.defaultWork();
@@ -55,7 +57,8 @@ final class QuickCommand implements Callable<Integer> {
         Directories.delete(work.resolve("logs"));
         Results results = new Results(Map.of("commit", Bench.commit()));
         // Only loads and starts: no faults.
-        Comparison.Plan plan = new Comparison.Plan(pairs, seconds, 0, 0);
+        Comparison.Plan plan =
+                new Comparison.Plan(pairs, seconds, 0, 0, new ApplicationOptions(seconds, MAX_WARM_UP_SECONDS));
         List<String> failures = new SideBySide(work, false, plan, brokers -> List.of(Cases.CHRONIK, Cases.KAFKA))
                 .measure(selected, results, () -> {});
         System.out.println(new HeadlineTable(List.of(results)).renderMeasured());

@@ -2,6 +2,7 @@ package io.chronik.bench;
 
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.MetadataPing;
 import io.chronik.bench.load.Target;
 import java.io.IOException;
@@ -34,6 +35,8 @@ import picocli.CommandLine.Spec;
             "Exit code: 0 all cases were measured, 1 one failed, 2 called wrongly."
         })
 final class RunCommand implements Callable<Integer> {
+    private static final int MAX_WARM_UP_SECONDS = 10;
+
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -51,13 +54,13 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Case.Load> loads = loads();
+        List<Case> loads = loads();
         checkArguments();
         Target target = new Target(bootstrap, pid == null ? List.of() : List.of(pid));
         int failed = 0;
-        for (Case.Load load : loads) {
+        for (Case load : loads) {
             try {
-                System.out.println(load.name() + " " + Bench.shortly(load.run().on(target, seconds)));
+                System.out.println(load.name() + " " + Bench.shortly(measure(load, target)));
             } catch (RuntimeException e) {
                 failed++;
                 System.out.println("FAILED " + load.name() + ": " + Bench.rootMessage(e));
@@ -66,15 +69,27 @@ final class RunCommand implements Callable<Integer> {
         return failed == 0 ? 0 : 1;
     }
 
-    private List<Case.Load> loads() {
-        List<Case.Load> loads = new ArrayList<>();
-        for (Case each : Bench.selected(command(), Cases.all(), cases)) {
-            // Three replicas need three nodes: only when asked for by name.
-            if (each instanceof Case.Load load
-                    && !load.secured()
-                    && !load.cold()
-                    && (load.nodes() == 1 || !cases.isEmpty())) loads.add(load);
-        }
+    private Measured measure(Case each, Target target) {
+        return switch (each) {
+            case Case.Load load -> load.run().on(target, seconds);
+            case Case.App app ->
+                new ApplicationOptions(seconds, MAX_WARM_UP_SECONDS)
+                        .run(app.withoutExtra(), 0)
+                        .on(target, Bench.defaultWork());
+            case Case.Lifecycle _, Case.Series _ -> throw new IllegalArgumentException(each.name() + " is not a load");
+        };
+    }
+
+    private List<Case> loads() {
+        // Three replicas need three nodes: only when asked for by name.
+        boolean named = !cases.isEmpty();
+        List<Case> loads = Bench.selected(command(), Cases.all(), cases).stream()
+                .filter(each -> switch (each) {
+                    case Case.Load load -> !load.secured() && !load.cold() && (load.nodes() == 1 || named);
+                    case Case.App app -> !app.hasBacklog() && (app.nodes() == 1 || named);
+                    case Case.Lifecycle _, Case.Series _ -> false;
+                })
+                .toList();
         if (loads.isEmpty())
             throw wrong(cases + " start brokers of their own: only ./chronik bench compare can measure them");
         return loads;

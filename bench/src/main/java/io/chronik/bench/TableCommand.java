@@ -7,12 +7,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Renders the tables in bench/README.md and bench/RESULTS.md.
+/// Renders the tables in README.md, bench/README.md and bench/RESULTS.md.
 @Command(
         name = "table",
         mixinStandardHelpOptions = true,
-        description = "Renders the tables of bench/README.md and bench/RESULTS.md again from bench/results/*.json; the"
-                + " newest results of a case count.",
+        description = "Renders the tables of README.md, bench/README.md and bench/RESULTS.md again from"
+                + " bench/results/*.json; the newest results of a case count.",
         footer = {
             "",
             "Examples:",
@@ -25,7 +25,7 @@ final class TableCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Pages pages = new Pages(Bench.home().resolve("bench"));
+        Pages pages = new Pages(Bench.home());
         if (prune) {
             for (Path deleted : pages.prune())
                 System.out.println("deleted: " + Bench.home().relativize(deleted));

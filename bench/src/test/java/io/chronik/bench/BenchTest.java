@@ -53,7 +53,19 @@ class BenchTest {
     @Test
     void quickHasOnlyWhatOneNodeShows() {
         assertThat(exitCode("quick", "--case", "cluster-*")).isEqualTo(2);
-        assertThat(errors.toString()).contains("no case is named cluster-*; there are produce-");
+        assertThat(errors.toString()).contains("no case is named cluster-*; there are app-");
+    }
+
+    @Test
+    void guardRejectsFaultsBeforeItUnpacksAnything() {
+        assertThat(exitCode("guard", "missing.tar.gz", "--case", "app-*")).isEqualTo(2);
+        assertThat(errors.toString()).contains("app-librdkafka-kill-one injects faults");
+    }
+
+    @Test
+    void aRunCannotBeShortenedToNothing() {
+        assertThat(exitCode("compare", "--app-seconds", "0")).isEqualTo(2);
+        assertThat(errors.toString()).contains("must be more than 0");
     }
 
     @Test

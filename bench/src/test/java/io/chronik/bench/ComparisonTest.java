@@ -9,6 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
+    private static final ApplicationOptions APPLICATIONS = new ApplicationOptions(60, 40);
+
     @Test
     void everySecondRoundGoesTheOtherWay() {
         List<String> brokers = List.of("a", "b", "c");
@@ -20,7 +22,7 @@ class ComparisonTest {
 
     @Test
     void faultsOfAllRoundsMakeTheNumber() {
-        Plan plan = new Plan(5, 2, 7, 3);
+        Plan plan = new Plan(5, 2, 7, 3, APPLICATIONS);
         Case.Series series = new Case.Series("s", List.of(), (recipe, work, times, seen) -> {});
 
         assertThat(plan.rounds(series)).isEqualTo(2);
@@ -28,7 +30,8 @@ class ComparisonTest {
                 .isEqualTo(7);
         assertThat(plan.times(series, Cases.KAFKA, 0) + plan.times(series, Cases.KAFKA, 1))
                 .isEqualTo(3);
-        assertThat(new Plan(1, 2, 7, 3).times(series, Cases.CHRONIK, 0)).isEqualTo(7);
+        assertThat(new Plan(1, 2, 7, 3, APPLICATIONS).times(series, Cases.CHRONIK, 0))
+                .isEqualTo(7);
     }
 
     @Test

@@ -17,4 +17,9 @@ public interface Recipe {
 
     /// The same with more settings.
     Recipe with(Map<String, String> more);
+
+    /// A new consumer group then does not wait 3 s for more members.
+    default Recipe withoutRebalanceDelay() {
+        return with(Map.of("group.initial.rebalance.delay.ms", "0"));
+    }
 }

@@ -3,6 +3,7 @@ package io.chronik.bench.cases;
 import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Target;
+import io.chronik.bench.load.app.Workload;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -36,6 +37,34 @@ public sealed interface Case {
 
         static Load cold(String name, List<String> brokers, LoadRun run) {
             return new Load(name, brokers, 1, false, true, run);
+        }
+    }
+
+    /// An application on a broker or cluster that runs already; see [ApplicationRun].
+    record App(String name, List<String> brokers, Workload workload, Extra extra) implements Case {
+        /// What is measured beside throughput, CPU time and latency.
+        public enum Extra {
+            NONE,
+            /// The bytes that the disk writes for each byte of log.
+            DISK_WRITES,
+            /// Another consumer reads a backlog from disk, and the run lasts until it has caught up.
+            CATCH_UP
+        }
+
+        public App {
+            brokers = List.copyOf(brokers);
+        }
+
+        public int nodes() {
+            return workload.replicas();
+        }
+
+        public boolean hasBacklog() {
+            return extra == Extra.CATCH_UP;
+        }
+
+        public App withoutExtra() {
+            return new App(name, brokers, workload, Extra.NONE);
         }
     }
 

@@ -42,6 +42,7 @@ public final class Cases {
     /// `quietMinutes` is how long a cluster has to stay quiet.
     public static List<Case> all(int quietMinutes) {
         List<Case> cases = new ArrayList<>();
+        Applications.addTo(cases, BOTH, ALONE);
         javaProducers(cases);
         for (int connections : new int[] {1, 8, 64}) {
             cases.add(raw(sync(connections, 1), BROKERS, new Shape(connections, 1, 1, 1, 100)));

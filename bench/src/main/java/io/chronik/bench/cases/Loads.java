@@ -18,8 +18,8 @@ final class Loads {
     private static final int CONSUMED_PARTITIONS = 12;
     private static final int CONSUMED_MIB = 2048;
 
-    /// Topics of the consume case, by address: filled once, read in every round.
-    private static final ConcurrentHashMap<String, String> FILLED = new ConcurrentHashMap<>();
+    /// Topics of the consume case, by broker: filled once, read in every round.
+    private static final ConcurrentHashMap<Target, String> FILLED = new ConcurrentHashMap<>();
 
     private Loads() {}
 
@@ -86,7 +86,7 @@ final class Loads {
     static Case.LoadRun consume(UnaryOperator<Target> way) {
         return (target, seconds) -> {
             int records = CONSUMED_MIB * 1024;
-            String topic = FILLED.computeIfAbsent(target.bootstrap(), address -> fill(target, records));
+            String topic = FILLED.computeIfAbsent(target, _ -> fill(target, records));
             try (Topics topics = new Topics(target)) {
                 return new JavaConsumer(way.apply(target), topic, CONSUMED_PARTITIONS)
                         .readAll(topics.count(topic, CONSUMED_PARTITIONS));

@@ -18,7 +18,7 @@ public record CpuSeconds(double broker, double machine) {
         return new CpuSeconds(brokers, MachineFigures.now().busyCpuSeconds() - clients);
     }
 
-    CpuSeconds minus(CpuSeconds earlier) {
+    public CpuSeconds minus(CpuSeconds earlier) {
         return new CpuSeconds(broker - earlier.broker, machine - earlier.machine);
     }
 }

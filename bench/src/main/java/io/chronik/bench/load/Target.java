@@ -25,14 +25,14 @@ public record Target(String bootstrap, List<Long> pids, Map<String, String> secu
     }
 
     /// A client's own settings with those that it needs here.
-    Map<String, Object> settings(Map<String, Object> own) {
+    public Map<String, Object> settings(Map<String, Object> own) {
         Map<String, Object> all = new HashMap<>(own);
         all.putAll(security);
         return all;
     }
 
     /// So far.
-    CpuSeconds cpu() {
+    public CpuSeconds cpu() {
         return pids.isEmpty() ? CpuSeconds.UNKNOWN : CpuSeconds.now(pids);
     }
 }

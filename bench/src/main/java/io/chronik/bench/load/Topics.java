@@ -21,6 +21,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
@@ -221,6 +222,18 @@ public final class Topics implements AutoCloseable {
     /// The sum over the topic's partitions.
     public long endOffsets(String name, int partitions) {
         return sum(name, partitions, OffsetSpec.latest());
+    }
+
+    /// The bytes of the topic's logs, in all replicas.
+    public long sizeBytes(String name) {
+        List<Integer> nodes =
+                get(admin.describeCluster().nodes()).stream().map(Node::id).toList();
+        return get(admin.describeLogDirs(nodes).allDescriptions()).values().stream()
+                .flatMap(directories -> directories.values().stream())
+                .flatMap(directory -> directory.replicaInfos().entrySet().stream())
+                .filter(replica -> replica.getKey().topic().equals(name))
+                .mapToLong(replica -> replica.getValue().size())
+                .sum();
     }
 
     public boolean exists(String name) {

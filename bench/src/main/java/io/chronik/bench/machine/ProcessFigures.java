@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The resources that Linux has charged to one process, from `/proc`. A client on the same cores cannot distort
 /// these figures.
@@ -23,12 +24,33 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, int threads)
         }
     }
 
+    /// The CPU time of a JVM's JIT compiler threads.
+    public static double compilerCpuSeconds(long pid) {
+        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+            return threads.mapToDouble(ProcessFigures::compilerCpuSeconds).sum();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static double compilerCpuSeconds(Path thread) {
+        try {
+            String stat = Files.readString(thread.resolve("stat"));
+            // Linux truncates "C2 CompilerThread0" to 15 characters.
+            return stat.contains(" CompilerThre)") ? cpuSeconds(stat) : 0;
+        } catch (IOException endedMeanwhile) {
+            return 0;
+        }
+    }
+
     static ProcessFigures parse(String stat, List<String> status) {
+        return new ProcessFigures(cpuSeconds(stat), 1024 * number(status, "VmRSS:"), (int) number(status, "Threads:"));
+    }
+
+    private static double cpuSeconds(String stat) {
         // The name in parentheses may hold blanks.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        double ticks = Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
-        return new ProcessFigures(
-                ticks / TICKS_PER_SECOND, 1024 * number(status, "VmRSS:"), (int) number(status, "Threads:"));
+        return (Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS])) / TICKS_PER_SECOND;
     }
 
     private static long number(List<String> status, String name) {

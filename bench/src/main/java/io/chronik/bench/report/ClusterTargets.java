@@ -3,7 +3,6 @@ package io.chronik.bench.report;
 import static io.chronik.bench.load.Metric.BACK_IN_SYNC_SECONDS;
 import static io.chronik.bench.load.Metric.CPU_PERCENT;
 import static io.chronik.bench.load.Metric.CPU_PER_GIB;
-import static io.chronik.bench.load.Metric.MACHINE_CPU_PER_GIB;
 import static io.chronik.bench.load.Metric.MIB_PER_SECOND;
 import static io.chronik.bench.load.Metric.P50_MS;
 import static io.chronik.bench.load.Metric.P99_MS;
@@ -103,8 +102,6 @@ final class ClusterTargets {
         String what = "three replicas, 1024 B records, " + shape + ": ";
         bars.add(TargetRow.kafka(what + "MiB/s", name, MIB_PER_SECOND, rate));
         bars.add(TargetRow.kafka(what + "CPU s of all brokers per GiB", name, CPU_PER_GIB, atMost(0.8)));
-        bars.add(TargetRow.kafka(
-                what + "CPU s per GiB, whole machine less the clients", name, MACHINE_CPU_PER_GIB, TOLD));
     }
 
     private static void metadata(List<TargetRow> bars) {

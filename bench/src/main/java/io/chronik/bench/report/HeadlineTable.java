@@ -2,6 +2,7 @@ package io.chronik.bench.report;
 
 import static io.chronik.bench.report.Numbers.number;
 
+import io.chronik.bench.cases.Applications;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.load.Metric;
@@ -15,16 +16,31 @@ import java.util.stream.Collectors;
 public final class HeadlineTable {
     private static final String MORE = "more";
     private static final String LESS = "less";
+    private static final String CPU = "… broker CPU, s per GiB";
+    private static final String P99 = "… end-to-end p99, ms";
+
     static final List<Row> ROWS = List.of(
-            row("produce, batches of 64 KiB: MiB/s", "produce-1024b-64kib-12p", Metric.MIB_PER_SECOND, MORE),
-            row("its broker CPU, s per GiB", "produce-1024b-64kib-12p", Metric.CPU_PER_GIB, LESS),
-            row("produce, batches of 16 KiB: MiB/s", "produce-1024b-16kib-12p", Metric.MIB_PER_SECOND, MORE),
-            row("its broker CPU, s per GiB", "produce-1024b-16kib-12p", Metric.CPU_PER_GIB, LESS),
-            row("64 producers that wait for each ack: acks/s", "sync-64-on-1", Metric.RECORDS_PER_SECOND, MORE),
-            row("time to the ack at 1,000 records/s: p99 ms", "latency-1000-per-second", Metric.P99_MS, LESS),
-            row("consume, warm: MiB/s", "consume-2gib", Metric.MIB_PER_SECOND, MORE),
-            row("its broker CPU, s per GiB", "consume-2gib", Metric.CPU_PER_GIB, LESS),
-            row("three nodes, produce for 48 s: MiB/s", Cases.CLUSTER_SUSTAINED, Metric.MIB_PER_SECOND, MORE),
+            row("full speed, 16 partitions: MiB/s", Applications.FULL_16, Metric.MIB_PER_SECOND, MORE),
+            row(CPU, Applications.FULL_16, Metric.CPU_PER_GIB, LESS),
+            row("full speed, 1,000 partitions: MiB/s", Applications.FULL_1000, Metric.MIB_PER_SECOND, MORE),
+            row(CPU, Applications.FULL_1000, Metric.CPU_PER_GIB, LESS),
+            row("full speed, three groups: MiB/s", Applications.THREE_GROUPS, Metric.MIB_PER_SECOND, MORE),
+            row(CPU, Applications.THREE_GROUPS, Metric.CPU_PER_GIB, LESS),
+            row("10,000/s, 16 partitions: broker CPU, s per GiB", Applications.RATE_16, Metric.CPU_PER_GIB, LESS),
+            row(P99, Applications.RATE_16, Metric.P99_MS, LESS),
+            row("20,000/s, 100 partitions: broker CPU, s per GiB", Applications.RATE_100, Metric.CPU_PER_GIB, LESS),
+            row(P99, Applications.RATE_100, Metric.P99_MS, LESS),
+            row("10,000/s beside a catch-up: producer's p99, ms", Applications.CATCH_UP, Metric.ACK_P99_MS, LESS),
+            row("three nodes, full speed: MiB/s", Applications.CLUSTER_FULL_16, Metric.MIB_PER_SECOND, MORE),
+            row(CPU, Applications.CLUSTER_FULL_16, Metric.CPU_PER_GIB, LESS),
+            row("three nodes, 10,000/s: broker CPU, s per GiB", Applications.CLUSTER_RATE_16, Metric.CPU_PER_GIB, LESS),
+            row(P99, Applications.CLUSTER_RATE_16, Metric.P99_MS, LESS),
+            row(
+                    "three nodes, 20,000/s: broker CPU, s per GiB",
+                    Applications.CLUSTER_RATE_100,
+                    Metric.CPU_PER_GIB,
+                    LESS),
+            row(P99, Applications.CLUSTER_RATE_100, Metric.P99_MS, LESS),
             row(
                     "three nodes, kill -9 of a leader: ms without an ack",
                     "failover-kill-leader",
@@ -48,16 +64,19 @@ public final class HeadlineTable {
         return new Row(title, caseName, metric, better);
     }
 
-    /// The cases of the rows that one node can show.
+    /// The cases of the rows that one node can show without a backlog.
     public static List<Case> casesOfOneNode() {
         Set<String> names = ROWS.stream().map(Row::caseName).collect(Collectors.toSet());
         return Cases.all().stream()
                 .filter(each -> names.contains(each.name()))
                 .filter(each -> switch (each) {
                     case Case.Load load -> load.nodes() == 1;
+                    case Case.App app -> app.nodes() == 1 && !app.hasBacklog();
                     case Case.Lifecycle _ -> true;
                     case Case.Series _ -> false;
                 })
+                // The headline has no disk writes, and waiting for them takes time.
+                .map(each -> each instanceof Case.App app ? app.withoutExtra() : each)
                 .toList();
     }
 
@@ -73,7 +92,7 @@ public final class HeadlineTable {
     private String render(List<Row> rows) {
         StringBuilder out =
                 new StringBuilder("| | Chronik, on disk | Kafka, in the page cache | Chronik / Kafka (range) |"
-                        + " better | commit |\n|---|---|---|---|---|---|\n");
+                        + " better | runs, commit |\n|---|---|---|---|---|---|\n");
         for (Row row : rows) {
             out.append("| ").append(row.title).append(" | ");
             out.append(cells(row).orElse("| | **not measured** | | ")).append("|\n");
@@ -100,7 +119,7 @@ public final class HeadlineTable {
                                         number(kafka.median()),
                                         ratio,
                                         row.better,
-                                        results.facts().get("commit") + " "))));
+                                        results.provenance(row.caseName, row.metric) + " "))));
     }
 
     /// Pair by pair; of the medians where one has run more often than the other.

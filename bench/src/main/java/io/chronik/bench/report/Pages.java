@@ -5,31 +5,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The pages with tables in `directory`, README.md and RESULTS.md, and the results they are generated from.
-public record Pages(Path directory) {
+/// The pages with tables in a checkout, and the results they are generated from.
+public record Pages(Path checkout) {
     /// One file of results.
     private record Saved(Path file, Results results) {}
 
     /// By page, its text with the tables of today's results.
     public Map<Path, String> rendered() throws IOException {
         Tables tables = Tables.of(saved());
-        Path readme = directory.resolve("README.md");
-        Path results = directory.resolve("RESULTS.md");
-        return Map.of(
-                readme,
-                new Sections(Files.readString(readme))
-                        .with("headline", tables.headline)
-                        .text(),
+        Map<Path, String> pages = new LinkedHashMap<>();
+        for (String name : List.of("README.md", "bench/README.md")) {
+            Path readme = checkout.resolve(name);
+            pages.put(
+                    readme,
+                    new Sections(Files.readString(readme))
+                            .with("headline", tables.headline)
+                            .text());
+        }
+        Path results = checkout.resolve("bench/RESULTS.md");
+        pages.put(
                 results,
                 new Sections(Files.readString(results))
-                        .with("promises", tables.promises)
+                        .with("targets", tables.targets)
                         .with("limits", tables.limits)
-                        .with("figures", tables.figures)
                         .text());
+        return pages;
     }
 
     public void rewrite() throws IOException {
@@ -54,7 +59,7 @@ public record Pages(Path directory) {
 
     /// The newest first.
     private List<Saved> saved() throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve("results"))) {
+        try (Stream<Path> files = Files.list(checkout.resolve("bench/results"))) {
             return files.filter(file -> file.toString().endsWith(".json"))
                     .sorted(Comparator.comparing(Path::getFileName).reversed())
                     .map(file -> new Saved(file, Results.read(file)))
@@ -62,15 +67,14 @@ public record Pages(Path directory) {
         }
     }
 
-    private record Tables(String headline, String promises, String limits, String figures) {
+    private record Tables(String headline, String targets, String limits) {
         static Tables of(List<Saved> saved) {
             List<Results> newestFirst =
                     MergedRuns.joined(saved.stream().map(Saved::results).toList());
             return new Tables(
                     new HeadlineTable(newestFirst).render(),
                     new Table(newestFirst).render(),
-                    new LimitsTable(newestFirst).render(),
-                    new FiguresTable(newestFirst).render());
+                    new LimitsTable(newestFirst).render());
         }
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.load.Measured;
+import io.chronik.bench.load.Metric;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,6 +54,19 @@ public final class Results {
         return runs.getOrDefault(caseName, Map.of()).getOrDefault(broker, List.of()).stream()
                 .map(measured -> measured.get(metric))
                 .toList();
+    }
+
+    /// How many runs of Chronik have the figure, how long they took, and the commit: `5 × 15 s, shortened, abc1234`.
+    String provenance(String caseName, String metric) {
+        long count = values(caseName, Cases.CHRONIK, metric).stream()
+                .filter(value -> !value.isNaN())
+                .count();
+        String each = Statistics.of(values(caseName, Cases.CHRONIK, Metric.SECONDS))
+                .map(seconds -> " × " + Numbers.plain(Math.max(1, Math.rint(seconds.median()))) + " s")
+                .orElse("");
+        boolean shortened = values(caseName, Cases.CHRONIK, Metric.SHARE_OF_FULL_RUN).stream()
+                .anyMatch(share -> share < 1);
+        return count + each + (shortened ? ", shortened, " : ", ") + facts.get("commit");
     }
 
     public Map<String, Map<String, List<Measured>>> runs() {

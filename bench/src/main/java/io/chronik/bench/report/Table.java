@@ -30,13 +30,32 @@ public final class Table {
                 TargetRows.all().stream().filter(bar -> seen(bar).isPresent()).toList());
     }
 
+    /// A row omits the load and the source if it shares them with the row above.
     private String render(List<TargetRow> bars) {
         StringBuilder out = new StringBuilder();
-        out.append(
-                "| what | Chronik | compared with | result (range) | target | stretch | | measured by `./chronik bench compare` |\n");
+        out.append("| what | Chronik | compared with | result (range) | target | stretch | | case: runs, commit |\n");
         out.append("|---|---|---|---|---|---|---|---|\n");
-        for (TargetRow bar : bars) out.append(row(bar));
+        String titleAbove = "";
+        String sourceAbove = "";
+        for (TargetRow bar : bars) {
+            Optional<Seen> seen = seen(bar);
+            String source = "`" + bar.caseName() + "`"
+                    + seen.map(each -> ": " + each.provenance).orElse("");
+            List<String> cells = new ArrayList<>(List.of(abbreviated(bar.title(), titleAbove)));
+            cells.addAll(figures(bar));
+            cells.add(source.equals(sourceAbove) ? "" : source);
+            for (String cell : cells) out.append(cell.isEmpty() ? "| " : "| " + cell + " ");
+            out.append("|\n");
+            titleAbove = bar.title();
+            sourceAbove = source;
+        }
         return out.toString();
+    }
+
+    /// A title is `load: figure`, or has no colon.
+    private static String abbreviated(String title, String titleAbove) {
+        String load = title.substring(0, title.indexOf(':') + 1);
+        return !load.isEmpty() && titleAbove.startsWith(load) ? "…" + title.substring(load.length()) : title;
     }
 
     /// Titles of the bars that were measured and not reached.
@@ -51,25 +70,24 @@ public final class Table {
     }
 
     /// `own` is Chronik's median, `other` that of what it is compared with, `value` what the goal is for.
-    private record Seen(Statistics own, String other, Statistics value, String commit) {}
+    private record Seen(Statistics own, String other, Statistics value, String provenance) {}
 
-    private String row(TargetRow bar) {
+    private List<String> figures(TargetRow bar) {
         Optional<Seen> seen = seen(bar);
         Goal goal = bar.goal();
-        List<String> cells = new ArrayList<>(List.of(bar.title()));
+        List<String> cells = new ArrayList<>();
         if (seen.isPresent()) {
             Statistics value = seen.get().value;
             cells.add(number(seen.get().own.get(bar.pick())));
             cells.add(seen.get().other);
             double picked = value.get(bar.pick());
-            cells.add("**" + number(picked) + "** (" + number(value.least()) + "–" + number(value.most()) + ")");
+            String range = " (" + number(value.least()) + "–" + number(value.most()) + ")";
+            cells.add("**" + number(picked) + "**" + (value.least() == value.most() ? "" : range));
             cells.addAll(List.of(goal.barCell(), goal.stretchCell(), goal.verdict(picked)));
         } else {
             cells.addAll(List.of("", "", "", goal.barCell(), goal.stretchCell(), "**not measured**"));
         }
-        cells.add("`--case " + bar.caseName() + "`"
-                + seen.map(each -> " (" + each.commit + ")").orElse(""));
-        return "| " + String.join(" | ", cells) + " |\n";
+        return cells;
     }
 
     private Optional<Seen> seen(TargetRow bar) {
@@ -81,35 +99,36 @@ public final class Table {
 
     private Optional<Seen> seen(TargetRow bar, Results results) {
         List<Double> own = results.values(bar.caseName(), Cases.CHRONIK, bar.metric());
+        String provenance = results.provenance(bar.caseName(), bar.metric());
         return switch (bar.against()) {
             case Against.Nothing() -> {
                 String kafka = Statistics.of(results.values(bar.caseName(), Cases.KAFKA, bar.metric()))
                         .map(other -> "kafka: " + number(other.get(bar.pick())))
                         .orElse("");
-                yield seen(results, own, kafka, own);
+                yield seen(provenance, own, kafka, own);
             }
             case Against.Broker(String broker) -> {
                 List<Double> others = results.values(bar.caseName(), broker, bar.metric());
-                yield seen(results, own, named(broker, others), Statistics.ratios(own, others));
+                yield seen(provenance, own, named(broker, others), Statistics.ratios(own, others));
             }
             case Against.OtherCase(String name) -> {
                 List<Double> others = results.values(name, Cases.CHRONIK, bar.metric());
-                yield seen(results, own, named(name, others), Statistics.ratios(own, others));
+                yield seen(provenance, own, named(name, others), Statistics.ratios(own, others));
             }
             case Against.FsyncsMore(String broker) -> {
                 List<Double> others = results.values(bar.caseName(), broker, bar.metric());
                 double fsyncMs = results.fact(FSYNC_MS);
                 List<Double> fsyncs = times(Statistics.differences(own, others), 1 / fsyncMs);
-                yield seen(results, own, named(broker, others) + ", fsync " + number(fsyncMs) + " ms", fsyncs);
+                yield seen(provenance, own, named(broker, others) + ", fsync " + number(fsyncMs) + " ms", fsyncs);
             }
             case Against.Fsyncs() -> {
                 double fsyncMs = results.fact(FSYNC_MS);
-                yield seen(results, own, "fsync: " + number(fsyncMs) + " ms", times(own, 1 / fsyncMs));
+                yield seen(provenance, own, "fsync: " + number(fsyncMs) + " ms", times(own, 1 / fsyncMs));
             }
             case Against.SyncedWrites(int kib) -> {
                 double disk = results.limits()
                         .getOrDefault(DiskProbe.overwrite(kib) + "." + Limit.MIB_PER_SECOND, Double.NaN);
-                yield seen(results, own, "the disk: " + number(disk), times(own, 1 / disk));
+                yield seen(provenance, own, "the disk: " + number(disk), times(own, 1 / disk));
             }
         };
     }
@@ -124,9 +143,8 @@ public final class Table {
                 .orElse(what);
     }
 
-    private static Optional<Seen> seen(Results results, List<Double> own, String other, List<Double> values) {
-        String commit = String.valueOf(results.facts().get("commit"));
+    private static Optional<Seen> seen(String provenance, List<Double> own, String other, List<Double> values) {
         return Statistics.of(own)
-                .flatMap(mine -> Statistics.of(values).map(value -> new Seen(mine, other, value, commit)));
+                .flatMap(mine -> Statistics.of(values).map(value -> new Seen(mine, other, value, provenance)));
     }
 }

@@ -2,7 +2,6 @@ package io.chronik.bench.report;
 
 import static io.chronik.bench.load.Metric.CPU_PERCENT;
 import static io.chronik.bench.load.Metric.CPU_PER_GIB;
-import static io.chronik.bench.load.Metric.MACHINE_CPU_PER_GIB;
 import static io.chronik.bench.load.Metric.MIB_PER_SECOND;
 import static io.chronik.bench.load.Metric.P50_MS;
 import static io.chronik.bench.load.Metric.P99_MS;
@@ -25,6 +24,7 @@ public final class TargetRows {
 
     public static List<TargetRow> all() {
         List<TargetRow> bars = new ArrayList<>();
+        ApplicationTargets.addTo(bars);
         for (int recordBytes : new int[] {1024, 100}) {
             for (int partitions : new int[] {1, 12}) {
                 for (int batchKib : new int[] {16, 64}) produce(bars, recordBytes, batchKib, partitions);
@@ -46,20 +46,18 @@ public final class TargetRows {
 
     private static void produce(List<TargetRow> bars, int recordBytes, int batchKib, int partitions) {
         String shape = Cases.shape(recordBytes, batchKib, partitions);
-        String load = recordBytes + " B records, batch " + batchKib + " KiB, " + count(partitions, "partition");
+        String load = recordBytes + " B, batch " + batchKib + " KiB, " + count(partitions, "partition");
         String name = Cases.PRODUCE + shape;
         String what = load + ": ";
         bars.add(TargetRow.kafka(what + "MiB/s", name, MIB_PER_SECOND, atLeast(1.0, 1.5)));
         bars.add(TargetRow.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, atMost(0.6, 0.4)));
-        bars.add(TargetRow.kafka(
-                what + "CPU s per GiB, whole machine less the clients", name, MACHINE_CPU_PER_GIB, TOLD));
+
         if (recordBytes == 1024) bars.add(TargetRow.kafkaFsync(what + "MiB/s", name, MIB_PER_SECOND, atLeast(3, 10)));
         sustained(bars, load + ", for 60 s: ", Cases.SUSTAINED + shape);
     }
 
     private static void sustained(List<TargetRow> bars, String what, String name) {
         bars.add(TargetRow.kafka(what + "MiB/s", name, MIB_PER_SECOND, atLeast(1.3, 2)));
-        bars.add(TargetRow.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, TOLD));
     }
 
     /// One of the first two is enough.
@@ -70,8 +68,6 @@ public final class TargetRows {
         bars.add(TargetRow.syncedWrites(
                 what + "MiB/s, of synced writes of 64 KiB", name, MIB_PER_SECOND, 64, atLeast(0.9)));
         bars.add(TargetRow.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, TOLD));
-        bars.add(TargetRow.kafka(
-                what + "CPU s per GiB, whole machine less the clients", name, MACHINE_CPU_PER_GIB, TOLD));
     }
 
     private static void syncOnOne(List<TargetRow> bars) {

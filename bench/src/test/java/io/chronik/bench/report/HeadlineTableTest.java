@@ -22,11 +22,12 @@ class HeadlineTableTest {
 
     @Test
     void comparesPairByPair() {
-        add(results, "consume-2gib", "chronik", Metric.MIB_PER_SECOND, 100, 300, 400);
-        add(results, "consume-2gib", "kafka", Metric.MIB_PER_SECOND, 100, 100, 200);
+        add(results, "app-full-16p", "chronik", Metric.MIB_PER_SECOND, 100, 300, 400);
+        add(results, "app-full-16p", "kafka", Metric.MIB_PER_SECOND, 100, 100, 200);
 
         assertThat(rows(new HeadlineTable(List.of(results)).renderMeasured()))
-                .containsExactly("| consume, warm: MiB/s | 300 | 100 | **2.00** (1.00–3.00) | more | abc1234 |");
+                .containsExactly(
+                        "| full speed, 16 partitions: MiB/s | 300 | 100 | **2.00** (1.00–3.00) | more | 3, abc1234 |");
     }
 
     @Test
@@ -37,15 +38,27 @@ class HeadlineTableTest {
         assertThat(rows(new HeadlineTable(List.of(results)).renderMeasured()))
                 .singleElement()
                 .asString()
-                .endsWith("| 200 | 1,000 | **0.20** | less | abc1234 |");
+                .endsWith("| 200 | 1,000 | **0.20** | less | 3, abc1234 |");
+    }
+
+    @Test
+    void aShortenedRunIsMarked() {
+        Measured run =
+                Measured.of(Metric.CPU_PER_GIB, 20).with(Metric.SECONDS, 15.02).with(Metric.SHARE_OF_FULL_RUN, 0.25);
+        results.add("app-10k-16p", "chronik", run);
+        results.add("app-10k-16p", "kafka", run);
+
+        assertThat(new HeadlineTable(List.of(results)).renderMeasured()).contains("| 1 × 15 s, shortened, abc1234 |");
+        assertThat(new Table(List.of(results)).renderMeasured())
+                .contains("`app-10k-16p`: 1 × 15 s, shortened, abc1234");
     }
 
     @Test
     void takesTheNewestThatHasBoth() {
         Results newer = new Results(Map.of("commit", "fff"));
-        add(newer, "consume-2gib", "chronik", Metric.MIB_PER_SECOND, 500);
-        add(results, "consume-2gib", "chronik", Metric.MIB_PER_SECOND, 100);
-        add(results, "consume-2gib", "kafka", Metric.MIB_PER_SECOND, 100);
+        add(newer, "app-full-16p", "chronik", Metric.MIB_PER_SECOND, 500);
+        add(results, "app-full-16p", "chronik", Metric.MIB_PER_SECOND, 100);
+        add(results, "app-full-16p", "kafka", Metric.MIB_PER_SECOND, 100);
 
         assertThat(new HeadlineTable(List.of(newer, results)).render())
                 .contains("abc1234")
@@ -64,8 +77,9 @@ class HeadlineTableTest {
     void oneNodeShowsAllButClusters() {
         assertThat(HeadlineTable.casesOfOneNode())
                 .extracting(Case::name)
-                .contains("produce-1024b-64kib-12p", "start-stop")
-                .noneMatch(name -> name.startsWith("cluster-") || name.startsWith("failover-"));
+                .contains("app-full-16p", "start-stop")
+                .noneMatch(name ->
+                        name.contains("cluster-") || name.equals("app-catch-up") || name.startsWith("failover-"));
         assertThat(HeadlineTable.casesOfOneNode())
                 .allSatisfy(each -> assertThat(each.brokers()).contains("chronik", "kafka"));
     }

@@ -7,6 +7,7 @@ import io.chronik.bench.load.Metric;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,7 @@ class PagesTest {
         Results results = new Results(Map.of("commit", name));
         results.add(caseName, "chronik", Measured.of(Metric.MIB_PER_SECOND, chronik));
         results.add(caseName, "kafka", Measured.of(Metric.MIB_PER_SECOND, 100));
-        Path file = directory.resolve("results").resolve(name + ".json");
+        Path file = directory.resolve("bench/results").resolve(name + ".json");
         results.write(file);
         return file;
     }
@@ -27,7 +28,7 @@ class PagesTest {
     @Test
     void thePagesOfThisRepositoryHaveTheTablesOfItsResults() throws IOException {
         // Not so: ./chronik bench table
-        for (Map.Entry<Path, String> page : new Pages(Path.of("")).rendered().entrySet())
+        for (Map.Entry<Path, String> page : new Pages(Path.of("..")).rendered().entrySet())
             assertThat(Files.readString(page.getKey())).isEqualTo(page.getValue());
     }
 
@@ -39,34 +40,30 @@ class PagesTest {
         Path ofNoCase = saved("4", "a-case-of-the-past", 140);
 
         assertThat(new Pages(directory).prune()).containsExactly(covered, ofNoCase);
-        assertThat(directory.resolve("results")).isDirectoryNotContaining(file -> file.equals(covered));
+        assertThat(directory.resolve("bench/results")).isDirectoryNotContaining(file -> file.equals(covered));
         assertThat(another).exists();
         assertThat(newest).exists();
         assertThat(new Pages(directory).prune()).isEmpty();
     }
 
     @Test
-    void bothPagesAreRewritten() throws IOException {
-        saved("1", "consume-2gib", 110);
-        Files.writeString(directory.resolve("README.md"), "a\n<!-- headline -->\n<!-- end of headline -->\n");
-        Files.writeString(directory.resolve("RESULTS.md"), """
-                <!-- promises -->
-                <!-- end of promises -->
+    void allPagesAreRewritten() throws IOException {
+        saved("1", "app-full-16p", 110);
+        List<Path> readmes = List.of(directory.resolve("README.md"), directory.resolve("bench/README.md"));
+        for (Path readme : readmes) Files.writeString(readme, "a\n<!-- headline -->\n<!-- end of headline -->\n");
+        Files.writeString(directory.resolve("bench/RESULTS.md"), """
+                <!-- targets -->
+                <!-- end of targets -->
                 <!-- limits -->
                 <!-- end of limits -->
-                <!-- figures -->
-                <!-- end of figures -->
                 """);
 
         new Pages(directory).rewrite();
 
-        assertThat(directory.resolve("README.md"))
+        for (Path readme : readmes)
+            assertThat(readme).content().startsWith("a\n").contains("| full speed, 16 partitions: MiB/s | 110 |");
+        assertThat(directory.resolve("bench/RESULTS.md"))
                 .content()
-                .startsWith("a\n")
-                .contains("| consume, warm: MiB/s | 110 |");
-        assertThat(directory.resolve("RESULTS.md"))
-                .content()
-                .contains("| consume 2 GiB, warm: MiB/s | 110 |")
-                .contains("| `consume-2gib` | chronik |");
+                .contains("| full speed, 16 partitions: MiB/s consumed | 110 |");
     }
 }

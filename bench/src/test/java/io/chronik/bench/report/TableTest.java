@@ -31,11 +31,11 @@ class TableTest {
         add("produce-1024b-16kib-1p", "chronik", Metric.MIB_PER_SECOND, 100, 300, 50);
         add("produce-1024b-16kib-1p", "kafka", Metric.MIB_PER_SECOND, 100, 100, 100);
 
-        assertThat(line("1024 B records, batch 16 KiB, 1 partition: MiB/s"))
+        assertThat(line("1024 B, batch 16 KiB, 1 partition: MiB/s"))
                 .contains("**1.00** (0.50–3.00)")
                 .contains("kafka: 100")
                 .contains("reached")
-                .contains("`--case produce-1024b-16kib-1p` (abc1234)");
+                .contains("`produce-1024b-16kib-1p`: 3, abc1234");
     }
 
     @Test
@@ -43,7 +43,7 @@ class TableTest {
         add("produce-1024b-16kib-1p", "chronik", Metric.MIB_PER_SECOND, 99);
         add("produce-1024b-16kib-1p", "kafka", Metric.MIB_PER_SECOND, 100);
 
-        assertThat(line("1024 B records, batch 16 KiB, 1 partition: MiB/s")).contains("**missed**");
+        assertThat(line("1024 B, batch 16 KiB, 1 partition: MiB/s")).contains("**missed**");
         assertThat(new Table(List.of(results)).missed()).hasSize(1);
     }
 
@@ -68,7 +68,7 @@ class TableTest {
                 .contains("**110** (100–1,200)")
                 .contains("kafka: 9,200")
                 .contains("reached");
-        assertThat(line("kill -9 of the leader: ms without an ack, p95"))
+        assertThat(line("| … ms without an ack, p95"))
                 .contains("**900** (100–1,200)")
                 .contains("kafka: 9,400")
                 .contains("reached");
@@ -94,7 +94,7 @@ class TableTest {
         add("produce-1024b-16kib-1p", "chronik", Metric.MIB_PER_SECOND, 300);
         add("produce-1024b-16kib-1p", "kafka", Metric.MIB_PER_SECOND, 100, 50, 150);
 
-        assertThat(line("1024 B records, batch 16 KiB, 1 partition: MiB/s")).contains("**1.50** (1.00–2.00)");
+        assertThat(line("1024 B, batch 16 KiB, 1 partition: MiB/s")).contains("**1.50** (1.00–2.00)");
     }
 
     @Test
@@ -102,7 +102,7 @@ class TableTest {
         add("latency-1000-per-second", "chronik", Metric.P99_MS, 3);
         add("latency-1000-per-second", "kafka", Metric.P99_MS, 2);
 
-        assertThat(line("open loop: p99")).contains("**2.00** (2.00–2.00)").contains("reached");
+        assertThat(line("open loop: p99")).contains("**2.00** |").contains("reached");
     }
 
     @Test
@@ -111,8 +111,8 @@ class TableTest {
         add("raw-64kib-12-partitions", "chronik", Metric.MIB_PER_SECOND, 300);
         results.addLimits(Map.of("fdatasyncOverwrite64Kib.mibPerSecond", 400.0));
 
-        assertThat(line("in fsyncs")).contains("| 0.60 | fsync: 0.50 ms | **1.20** (1.20–1.20) |", "reached");
-        assertThat(line("of synced writes")).contains("| 300 | the disk: 400 | **0.75** (0.75–0.75) |", "missed");
+        assertThat(line("p50 ms; in fsyncs")).contains("| 0.60 | fsync: 0.50 ms | **1.20** |", "reached");
+        assertThat(line("of synced writes")).contains("| 300 | the disk: 400 | **0.75** |", "missed");
     }
 
     @Test

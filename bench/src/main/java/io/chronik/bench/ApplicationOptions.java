@@ -1,0 +1,42 @@
+package io.chronik.bench;
+
+import io.chronik.bench.cases.ApplicationRun;
+import io.chronik.bench.cases.Case;
+import io.chronik.bench.load.app.WarmUpLimits;
+import picocli.CommandLine.Option;
+
+/// How long the runs of the cases `app-*` take. Each command has its own defaults.
+final class ApplicationOptions {
+    @Option(
+            names = "--app-seconds",
+            description = "Shortens the measured part of app-* runs to this, and the backlog in proportion. The tables"
+                    + " mark such runs. A full run takes 60 s, or 10 s at full speed (default: ${DEFAULT-VALUE}).")
+    private double maxSeconds;
+
+    @Option(
+            names = "--app-warm-up-seconds",
+            description = "Longest wait for the JIT compilers before an app-* run, for each node"
+                    + " (default: ${DEFAULT-VALUE}).")
+    private int maxWarmUpSeconds;
+
+    ApplicationOptions(double maxSeconds, int maxWarmUpSeconds) {
+        this.maxSeconds = maxSeconds;
+        this.maxWarmUpSeconds = maxWarmUpSeconds;
+    }
+
+    boolean isValid() {
+        return maxSeconds > 0 && maxWarmUpSeconds > 0;
+    }
+
+    double maxSeconds() {
+        return maxSeconds;
+    }
+
+    /// `round` counts the runs of the case on one broker, from 0.
+    ApplicationRun run(Case.App app, int round) {
+        WarmUpLimits warmUp = round == 0
+                ? WarmUpLimits.firstRun(app.nodes() * maxWarmUpSeconds)
+                : WarmUpLimits.repeatedRun(maxWarmUpSeconds);
+        return new ApplicationRun(app, warmUp, maxSeconds);
+    }
+}
