@@ -37,6 +37,13 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
         target.put(copy());
     }
 
+    /// Copies the bytes from the byte `from` of the slice to `target`, as many as it has room for, and advances its
+    /// position.
+    default void copyTo(int from, ByteBuffer target) throws IOException {
+        ByteBuffer all = copy();
+        target.put(all.slice(all.position() + from, Math.min(target.remaining(), all.remaining() - from)));
+    }
+
     /// Copies the bytes to the heap.
     ByteBuffer copy() throws IOException;
 

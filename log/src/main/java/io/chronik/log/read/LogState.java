@@ -3,6 +3,7 @@ package io.chronik.log.read;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.file.RecentBatches;
 import io.chronik.log.file.UnreadPages;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.producer.ProducerStates;
@@ -94,6 +95,13 @@ public record LogState(
         } catch (IOException e) {
             throw LogFailure.of("read at offset " + fromOffset, e);
         }
+    }
+
+    @Override
+    public boolean isInMemory(long offset) {
+        if (segments.isEmpty() || offset < segments.getLast().baseOffset()) return false;
+        Segment last = segments.getLast();
+        return RecentBatches.find(last.file().recent(), offset - last.baseOffset()) >= 0;
     }
 
     /// Whether the log has been truncated since this state was published, so that the files may hold other records.

@@ -41,6 +41,9 @@ public interface LogView {
     /// Throws [LogDamaged] if `fromOffset` is in a damaged range, and `LogFailure` if the disk fails.
     ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne);
 
+    /// Whether a read from `offset` is served from memory. Any other may have to wait for the disk.
+    boolean isInMemory(long offset);
+
     /// Like [#tryRead], for callers that need the data immediately and expect it to be there, such as coordinators
     /// and the metadata log. Throws [OffsetOutOfRange] if `fromOffset` is outside the log.
     default LogSlice read(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne) {

@@ -20,6 +20,7 @@ import io.chronik.server.authorization.ResourcePermission;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.fetch.ReadAuthorizer;
+import io.chronik.server.fetch.ReadPermissions;
 import io.chronik.server.http.auth.MonitoringAuthorizer;
 import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
@@ -32,7 +33,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -98,11 +98,11 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
     }
 
     @Override
-    public @Nullable Predicate<String> of(ClientRequest request) {
+    public ReadPermissions of(ClientRequest request) {
         AuthorizationState now = state;
-        if (!now.enabled()) return null;
+        if (!now.enabled()) return ReadPermissions.ALL;
         RequestPermissions permissions = permissions(now, request, false);
-        return topic -> permissions.authorize(READ_TOPIC.on(topic));
+        return new ReadPermissions(permissions.cache(), topic -> permissions.authorize(READ_TOPIC.on(topic)));
     }
 
     /// The authorizer for the group coordinator, which filters the topics that match a member's regular expression.

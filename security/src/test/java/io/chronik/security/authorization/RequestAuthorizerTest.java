@@ -15,6 +15,7 @@ import io.chronik.security.audit.AuditLog;
 import io.chronik.server.authorization.TopicLookup;
 import io.chronik.server.config.NodeSettings;
 import io.chronik.server.coordinator.CoordinatorRequest;
+import io.chronik.server.fetch.ReadPermissions;
 import io.chronik.server.lane.VirtualTime;
 import io.chronik.server.net.ClientRequest;
 import io.chronik.server.net.RecordedConnection;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -165,7 +165,7 @@ class RequestAuthorizerTest {
         authorizer.intercept(request, handled::add);
         // Then
         assertThat(handled).containsExactly(request);
-        assertThat(authorizer.of(request)).isNull();
+        assertThat(authorizer.of(request)).accepts("anything");
     }
 
     @Test
@@ -208,12 +208,16 @@ class RequestAuthorizerTest {
         // Given
         AclBinding rule = allow(AclOperation.READ, "mine");
         apply(new SecurityCommand.AddAcls(List.of(rule)));
-        Predicate<String> before = authorizer.of(fetch());
+        ReadPermissions before = authorizer.of(fetch());
+        Object unchanged = authorizer.of(fetch()).basis();
         assertThat(before).accepts("mine").rejects("yours");
         // When
         apply(new SecurityCommand.RemoveAcls(List.of(rule)));
         // Then
         assertThat(authorizer.of(fetch())).rejects("mine");
+        assertThat(before.basis())
+                .isEqualTo(unchanged)
+                .isNotEqualTo(authorizer.of(fetch()).basis());
     }
 
     @Test

@@ -128,6 +128,7 @@ class TopicIdAuthorizationTest {
             new LeaderHints(() -> image, (_, _) -> Optional.empty()),
             new Random(1),
             time.lane(),
+            Runnable::run,
             FetchMeter.NONE,
             1 << 20,
             authorizer,

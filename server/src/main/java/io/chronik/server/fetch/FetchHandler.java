@@ -1,64 +1,58 @@
 package io.chronik.server.fetch;
 
+import static io.chronik.server.fetch.FetchResponder.respondWithError;
+
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.api.records.PartitionLookup;
+import io.chronik.server.net.ClientConnection;
 import io.chronik.server.net.ClientRequest;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.FetchResponseData;
-import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
-import org.apache.kafka.common.message.FetchResponseData.LeaderIdAndEpoch;
-import org.apache.kafka.common.message.FetchResponseData.NodeEndpoint;
-import org.apache.kafka.common.message.FetchResponseData.NodeEndpointCollection;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
 import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
-import org.jspecify.annotations.Nullable;
 
-/// Handles consumers' Fetch requests. It resolves the partitions to read, with or without a session, and starts a
-/// [WaitingFetch].
+/// Handles consumers' Fetch requests. It applies each to a [FetchSession], and starts a [WaitingFetch].
 public final class FetchHandler implements ApiHandler {
-    private static final short FIRST_VERSION_WITH_HINTS = 16;
+    private static final short FIRST_VERSION_BY_ID = 13;
 
-    private final PartitionReader reader;
+    private final PartitionCheck check;
     private final FetchSessions sessions;
+    private final Map<ClientConnection, ConnectionSessions> byConnection = new ConcurrentHashMap<>();
+    private final MemoryPool sessionMemory;
     private final Lane timers;
-    private final FetchMeter meter;
-    private final LeaderHints leaders;
+    private final WaitingFetch.Context context;
     private final int maxBytes;
-    private final ReadAuthorizer rights;
+    private final ReadAuthorizer authorizer;
 
-    /// `timers` is a dedicated lane for timeouts. `maxBytes` is the node's `fetch.max.bytes`. `sessionMemory`
-    /// counts and limits the fetch sessions.
+    /// `timers` is a dedicated lane for timeouts, and `diskReaders` run the reads that may block. `maxBytes` is the
+    /// node's `fetch.max.bytes`. `sessionMemory` counts and limits the fetch sessions.
     public FetchHandler(
             PartitionLookup lookup,
             ReadReplicas replicas,
             LeaderHints leaders,
             RandomGenerator random,
             Lane timers,
+            Executor diskReaders,
             FetchMeter meter,
             int maxBytes,
-            ReadAuthorizer rights,
+            ReadAuthorizer authorizer,
             MemoryPool sessionMemory) {
-        this.rights = rights;
-        this.reader = new PartitionReader(lookup, replicas);
-        this.leaders = leaders;
+        this.check = new PartitionCheck(lookup, replicas);
         this.sessions = new FetchSessions(random, sessionMemory);
+        this.sessionMemory = sessionMemory;
         this.timers = timers;
-        this.meter = meter;
+        this.context = new WaitingFetch.Context(timers, diskReaders, new FetchResponder(leaders, meter));
         this.maxBytes = maxBytes;
+        this.authorizer = authorizer;
     }
 
     @Override
@@ -71,114 +65,76 @@ public final class FetchHandler implements ApiHandler {
             respondWithError(request, Errors.CLUSTER_AUTHORIZATION_FAILED);
             return;
         }
-        boolean byTopicId = request.header().apiVersion() >= 13;
-        int sessionId = data.sessionId();
+        boolean byId = fetch.version() >= FIRST_VERSION_BY_ID;
         switch (data.sessionEpoch()) {
             case FetchMetadata.FINAL_EPOCH -> {
-                sessions.remove(sessionId);
-                start(request, fetch, targets(data), null, true);
+                endSession(data.sessionId());
+                withoutSession(request, data, byId);
             }
             case FetchMetadata.INITIAL_EPOCH -> {
-                sessions.remove(sessionId);
-                List<FetchTarget> targets = targets(data);
-                Optional<FetchSession> session = sessions.create(byTopicId, targets, timers.nowMs());
-                start(request, fetch, targets, session.orElse(null), true);
+                endSession(data.sessionId());
+                beginSession(request, data, byId);
             }
-            default -> continueSession(request, fetch, byTopicId);
+            default -> continueSession(request, data, byId);
         }
     }
 
-    private void continueSession(ClientRequest request, FetchRequest fetch, boolean byTopicId) {
-        Optional<FetchSession> session = sessions.use(fetch.data().sessionId(), timers.nowMs());
-        if (session.isEmpty()) {
+    private void endSession(int id) {
+        if (id != FetchMetadata.INVALID_SESSION_ID) sessions.remove(id);
+    }
+
+    private void beginSession(ClientRequest request, FetchRequestData data, boolean byId) {
+        Optional<FetchSession> session = sessions.create(
+                id -> new FetchSession(id, byId, check, timers), FetchSession.bytesOf(data), timers.nowMs());
+        if (session.isEmpty()) withoutSession(request, data, byId);
+        else start(request, session.get(), session.get().replace(data), () -> {});
+    }
+
+    private void continueSession(ClientRequest request, FetchRequestData data, boolean byId) {
+        FetchSession session = sessions.use(data.sessionId(), timers.nowMs()).orElse(null);
+        if (session == null) {
             respondWithError(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
             return;
         }
-        Errors mismatch = session.get().update(fetch.data(), byTopicId);
+        Errors mismatch = session.accept(data.sessionEpoch(), byId);
         if (mismatch != Errors.NONE) {
             respondWithError(request, mismatch);
             return;
         }
-        if (!sessions.onUpdated(session.get(), timers.nowMs())) {
+        FetchSession.Turn turn = session.update(data);
+        if (!sessions.onUpdated(session, timers.nowMs())) {
             respondWithError(request, Errors.FETCH_SESSION_ID_NOT_FOUND);
-            return;
-        }
-        List<FetchTarget> targets = session.get().targets();
-        if (targets.isEmpty()) {
+        } else if (session.isEmpty()) {
             // A session without partitions ends. The session id 0 in the response tells the client.
-            sessions.remove(session.get().id());
-            start(request, fetch, targets(fetch.data()), null, true);
-            return;
+            endSession(session.id());
+            withoutSession(request, data, byId);
+        } else {
+            start(request, session, turn, () -> {});
         }
-        start(request, fetch, targets, session.get(), false);
     }
 
-    private void start(
-            ClientRequest request,
-            FetchRequest fetch,
-            List<FetchTarget> targets,
-            @Nullable FetchSession session,
-            boolean full) {
-        WaitingFetch.Terms terms = WaitingFetch.Terms.of(fetch, maxBytes, rights.of(request));
-        new WaitingFetch(request, targets, terms, reader, timers, results -> {
-                    if (session == null) respond(request, FetchMetadata.INVALID_SESSION_ID, results);
-                    else respond(request, session.id(), session.news(results, full));
-                })
-                .start();
+    private void withoutSession(ClientRequest request, FetchRequestData data, boolean byId) {
+        ConnectionSessions own = sessionsOf(request.connection());
+        FetchSession session =
+                own.take(byId, () -> new FetchSession(FetchMetadata.INVALID_SESSION_ID, byId, check, timers));
+        start(request, session, session.replace(data), () -> own.giveBack(session));
     }
 
-    private static List<FetchTarget> targets(FetchRequestData data) {
-        Map<FetchTarget.Key, FetchTarget> targets = new LinkedHashMap<>();
-        for (FetchTopic topic : data.topics()) {
-            for (FetchPartition partition : topic.partitions()) {
-                FetchTarget target = FetchTarget.of(topic, partition);
-                targets.put(target.key(), target);
-            }
-        }
-        return new ArrayList<>(targets.values());
-    }
-
-    private void respond(ClientRequest request, int sessionId, List<FetchedPartition> results) {
-        List<FetchableTopicResponse> topics = new ArrayList<>();
-        NodeEndpointCollection endpoints = new NodeEndpointCollection();
-        FetchableTopicResponse last = null;
-        for (FetchedPartition result : results) {
-            FetchTarget target = result.target();
-            if (last == null
-                    || !last.topic().equals(target.topic())
-                    || !last.topicId().equals(target.topicId())) {
-                last = new FetchableTopicResponse().setTopic(target.topic()).setTopicId(target.topicId());
-                topics.add(last);
-            }
-            last.partitions().add(result.data());
-            hint(request, result, endpoints);
-            if (result.error() != Errors.NONE) meter.onFetchFailed(result.topicName());
-            else if (result.sizeBytes() > 0) meter.onFetched(result.topicName(), result.sizeBytes());
-        }
-        request.reply(FetchResponse.of(new FetchResponseData()
-                .setSessionId(sessionId)
-                .setResponses(topics)
-                .setNodeEndpoints(endpoints)));
-    }
-
-    private void hint(ClientRequest request, FetchedPartition result, NodeEndpointCollection endpoints) {
-        if (!LeaderHints.fit(result.error()) || request.header().apiVersion() < FIRST_VERSION_WITH_HINTS) return;
-        FetchTarget target = result.target();
-        leaders.leader(target.topic(), target.topicId(), target.partition()).ifPresent(leader -> {
-            result.data()
-                    .setCurrentLeader(
-                            new LeaderIdAndEpoch().setLeaderId(leader.nodeId()).setLeaderEpoch(leader.epoch()));
-            if (endpoints.find(leader.nodeId()) != null) return;
-            leaders.node(leader.nodeId(), request.connection())
-                    .ifPresent(node -> endpoints.add(new NodeEndpoint()
-                            .setNodeId(node.id())
-                            .setHost(node.host())
-                            .setPort(node.port())
-                            .setRack(node.rack())));
+    /// Only the connection's event loop adds its entry.
+    private ConnectionSessions sessionsOf(ClientConnection connection) {
+        ConnectionSessions known = byConnection.get(connection);
+        if (known != null) return known;
+        ConnectionSessions added = new ConnectionSessions(sessionMemory);
+        byConnection.put(connection, added);
+        connection.onClose(() -> {
+            byConnection.remove(connection);
+            added.close();
         });
+        return added;
     }
 
-    private static void respondWithError(ClientRequest request, Errors error) {
-        request.reply(FetchResponse.of(new FetchResponseData().setErrorCode(error.code())));
+    private void start(ClientRequest request, FetchSession session, FetchSession.Turn turn, Runnable onEnd) {
+        FetchTerms terms = FetchTerms.of((FetchRequest) request.body(), maxBytes, authorizer.of(request));
+        new WaitingFetch(context, request, terms, session, turn, onEnd).attempt();
     }
 }

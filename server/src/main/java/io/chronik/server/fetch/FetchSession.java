@@ -1,130 +1,178 @@
 package io.chronik.server.fetch;
 
+import io.chronik.base.Lane;
+import io.chronik.metadata.ClusterImage;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.message.FetchRequestData;
-import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
-import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
-import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchMetadata;
+import org.jspecify.annotations.Nullable;
 
-/// A consumer's incremental fetch session (KIP-227): the partitions that it reads and what it was last told. The
-/// session epoch ensures one request at a time, but they can come from different connections, so the methods are
-/// synchronized. None of them blocks.
+/// The partitions that a consumer reads, subscribed to their replicas from one fetch to the next (ADR 0086). With an
+/// id it is an incremental fetch session (KIP-227). Without one, it belongs to a connection whose client sends only
+/// full requests.
+///
+/// Its requests can come from different connections and end on a disk reader, so the methods are synchronized. None
+/// of them blocks.
 final class FetchSession {
     /// Estimated heap, rounded up from what `integration-tests/limits.sh` measures.
-    private static final long SESSION_BYTES = 300;
-    private static final long PARTITION_BYTES = 220;
+    private static final long SESSION_BYTES = 600;
 
-    /// A partition and the offsets that the client last received for it.
-    private static final class Remembered {
-        FetchTarget target;
-        long highWatermark = -1;
-        long logStartOffset = -1;
+    /// Longer than a fetch waits.
+    private static final long CLEANUP_MS = 70_000;
 
-        Remembered(FetchTarget target) {
-            this.target = target;
-        }
-    }
+    /// A request that has been applied. `requested` has the partitions of a full request, and is null otherwise.
+    record Turn(long number, @Nullable List<SessionPartition> requested) {}
 
     private final int id;
     private final boolean usesTopicIds;
-    /// In read order. A partition that returned records moves to the end, so none starves.
-    private final Map<FetchTarget.Key, Remembered> partitions = new LinkedHashMap<>();
-    private long bytes;
+    private final PartitionCheck check;
+    private final Lane timers;
+    private final SessionChanges changes;
+    private final SessionPartitions partitions;
     private int nextEpoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
+    private int rackBytes;
+    /// The partitions that are not pending have nothing to tell this client under this image.
+    private FetchTerms.@Nullable Client client;
 
-    FetchSession(int id, boolean usesTopicIds, Collection<FetchTarget> targets) {
+    private ClusterImage image = ClusterImage.EMPTY;
+    private Lane.@Nullable Timer cleanup;
+    private boolean usedSinceCleanup;
+    private boolean closed;
+
+    FetchSession(int id, boolean usesTopicIds, PartitionCheck check, Lane timers) {
         this.id = id;
         this.usesTopicIds = usesTopicIds;
-        for (FetchTarget target : targets) partitions.put(target.key(), new Remembered(target));
-        this.bytes = bytesOf(targets);
+        this.check = check;
+        this.timers = timers;
+        this.changes = new SessionChanges(timers);
+        this.partitions = new SessionPartitions(usesTopicIds, changes);
     }
 
-    /// The estimated heap of a session for `targets`.
-    static long bytesOf(Collection<FetchTarget> targets) {
-        long total = SESSION_BYTES;
-        for (FetchTarget target : targets) total += bytesOf(target);
-        return total;
-    }
-
-    private static long bytesOf(FetchTarget target) {
-        return PARTITION_BYTES + 2L * target.topic().length();
+    /// The estimated heap of a session for a full request.
+    static long bytesOf(FetchRequestData request) {
+        return SESSION_BYTES + 2L * request.rackId().length() + SessionPartitions.bytesOf(request);
     }
 
     synchronized long bytes() {
-        return bytes;
+        return SESSION_BYTES + rackBytes + partitions.bytes();
     }
 
     int id() {
         return id;
     }
 
-    synchronized int size() {
-        return partitions.size();
+    boolean usesTopicIds() {
+        return usesTopicIds;
     }
 
-    /// Applies an incremental request. Returns NONE, or the error if the request does not match this session.
-    synchronized Errors update(FetchRequestData request, boolean requestUsesTopicIds) {
-        if (request.sessionEpoch() != nextEpoch) return Errors.INVALID_FETCH_SESSION_EPOCH;
+    synchronized boolean isEmpty() {
+        return partitions.isEmpty();
+    }
+
+    /// Applies a full request.
+    synchronized Turn replace(FetchRequestData request) {
+        return new Turn(begin(request), partitions.replace(request));
+    }
+
+    /// Returns NONE and expects the next epoch, or the error if an incremental request does not match this session.
+    synchronized Errors accept(int epoch, boolean requestUsesTopicIds) {
+        if (epoch != nextEpoch) return Errors.INVALID_FETCH_SESSION_EPOCH;
         if (requestUsesTopicIds != usesTopicIds) return Errors.FETCH_SESSION_TOPIC_ID_ERROR;
         nextEpoch = FetchMetadata.nextEpoch(nextEpoch);
-        for (FetchTopic topic : request.topics()) {
-            for (FetchPartition partition : topic.partitions()) {
-                FetchTarget target = FetchTarget.of(topic, partition);
-                Remembered known = partitions.get(target.key());
-                if (known == null) {
-                    partitions.put(target.key(), new Remembered(target));
-                    bytes += bytesOf(target);
-                } else {
-                    known.target = target;
-                }
-            }
-        }
-        // Applied last, as in Kafka: a partition that is both requested and forgotten is forgotten.
-        for (ForgottenTopic topic : request.forgottenTopicsData()) {
-            for (int partition : topic.partitions()) {
-                Remembered forgotten =
-                        partitions.remove(new FetchTarget.Key(topic.topic(), topic.topicId(), partition));
-                if (forgotten != null) bytes -= bytesOf(forgotten.target);
-            }
-        }
         return Errors.NONE;
     }
 
-    synchronized List<FetchTarget> targets() {
-        List<FetchTarget> targets = new ArrayList<>(partitions.size());
-        for (Remembered known : partitions.values()) targets.add(known.target);
-        return targets;
+    /// Applies an incremental request that was [accepted][#accept].
+    synchronized Turn update(FetchRequestData request) {
+        Turn turn = new Turn(begin(request), null);
+        partitions.update(request);
+        return turn;
     }
 
-    /// The results that have changed since the client's last response, or all of them if `all` is set. Records them
-    /// as sent.
-    synchronized List<FetchedPartition> news(List<FetchedPartition> results, boolean all) {
-        List<FetchedPartition> news = new ArrayList<>();
+    private long begin(FetchRequestData request) {
+        rackBytes = 2 * request.rackId().length();
+        usedSinceCleanup = true;
+        if (cleanup == null && !closed) cleanup = timers.after(CLEANUP_MS, this::cleanUp);
+        return changes.nextTurn();
+    }
+
+    /// False once a later request has arrived or the session has ended.
+    synchronized boolean isCurrent(Turn turn) {
+        return !closed && changes.isCurrent(turn.number);
+    }
+
+    /// The partitions that have records, an error or new offsets, in read order and without their records.
+    synchronized List<FetchedPartition> examine(Turn turn, FetchTerms terms) {
+        if (!isCurrent(turn)) return List.of();
+        adopt(terms.client(), check.image());
+        List<FetchedPartition> found = new ArrayList<>();
+        partitions.examine(partition -> {
+            FetchedPartition news = check.news(partition, image, terms);
+            return news != null && found.add(news);
+        });
+        return found;
+    }
+
+    /// Replicas report their own changes, but not those of the ACLs, the topics or the racks.
+    @SuppressWarnings("ReferenceEquality") // Images are large, and each change makes a new one.
+    private void adopt(FetchTerms.Client newClient, ClusterImage newImage) {
+        boolean sameImage = newImage == image;
+        if (!newClient.equals(client) || (!sameImage && check.mayRedirect(newClient))) partitions.reset();
+        else if (!sameImage) partitions.resetStaleTopics(newImage);
+        client = newClient;
+        image = newImage;
+    }
+
+    /// See [SessionChanges#await].
+    void await(Turn turn, long untilMs, Runnable wakeup) {
+        changes.await(turn.number, untilMs, wakeup);
+    }
+
+    /// Records `results` as sent, and returns the partitions of the response: all that a full request names, or those
+    /// that tell the client something new.
+    synchronized List<FetchedPartition> complete(Turn turn, List<FetchedPartition> results, FetchTerms terms) {
+        List<FetchedPartition> news = new ArrayList<>(results.size());
         for (FetchedPartition result : results) {
-            Remembered known = partitions.get(result.target().key());
-            if (known == null) { // A later request has removed it.
-                result.release();
-                continue;
-            }
-            boolean changed = known.highWatermark != result.data().highWatermark()
-                    || known.logStartOffset != result.data().logStartOffset();
-            if (!all && !changed && !result.urgent() && result.sizeBytes() == 0) continue;
-            news.add(result);
-            known.highWatermark = result.urgent() ? -1 : result.data().highWatermark();
-            known.logStartOffset = result.data().logStartOffset();
-            if (result.sizeBytes() > 0) moveToEnd(result.target().key(), known);
+            if (result.source().tell(result)) news.add(result);
+            if (result.sizeBytes() > 0) partitions.moveToEnd(result.source());
         }
-        return news;
+        if (turn.requested == null || !isCurrent(turn)) return news;
+        List<FetchedPartition> all = new ArrayList<>(turn.requested.size());
+        int next = 0;
+        for (SessionPartition partition : turn.requested) {
+            boolean examined =
+                    next < results.size() && results.get(next).source().equals(partition);
+            all.add(examined ? results.get(next++) : partition.unchanged(terms.client()));
+        }
+        return all;
     }
 
-    private void moveToEnd(FetchTarget.Key key, Remembered known) {
-        partitions.remove(key);
-        partitions.put(key, known);
+    synchronized void dropForgotten() {
+        partitions.dropForgotten();
+    }
+
+    /// A session that its client has abandoned must cost the replicas nothing, and keep no closed ones alive.
+    private synchronized void cleanUp() {
+        partitions.dropForgotten();
+        if (usedSinceCleanup && !closed) cleanup = timers.after(CLEANUP_MS, this::cleanUp);
+        else unsubscribe();
+        usedSinceCleanup = false;
+    }
+
+    private void unsubscribe() {
+        if (cleanup != null) cleanup.cancel();
+        cleanup = null;
+        partitions.reset();
+        client = null;
+        image = ClusterImage.EMPTY;
+    }
+
+    /// A request that is waiting gets an empty response.
+    synchronized void close() {
+        closed = true;
+        unsubscribe();
+        changes.close();
     }
 }

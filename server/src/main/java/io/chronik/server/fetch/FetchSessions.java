@@ -1,13 +1,13 @@
 package io.chronik.server.fetch;
 
 import io.chronik.base.MemoryPool;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
-/// The consumer fetch sessions of this node, limited in number and memory. At the limit, a new session evicts the
+/// The incremental fetch sessions of this node, limited in number and memory. At the limit, a new session evicts the
 /// least recently used one if that has been idle for two minutes. Otherwise the client continues without a session
 /// (KIP-227). Thread-safe.
 final class FetchSessions {
@@ -26,23 +26,23 @@ final class FetchSessions {
         this.random = random;
     }
 
-    /// Empty if there is no free slot or not enough memory.
-    synchronized Optional<FetchSession> create(boolean usesTopicIds, Collection<FetchTarget> targets, long nowMs) {
+    /// Adds the session that `withId` makes, which will take `bytes`. Empty if there is no free slot or not enough
+    /// memory.
+    synchronized Optional<FetchSession> create(IntFunction<FetchSession> withId, long bytes, long nowMs) {
         if (slots.size() >= MAX_SESSIONS && !evictIdle(nowMs)) return Optional.empty();
-        long bytes = FetchSession.bytesOf(targets);
         if (!makeRoom(bytes, nowMs)) return Optional.empty();
-        int id = freeId();
-        FetchSession session = new FetchSession(id, usesTopicIds, targets);
-        slots.put(id, new Slot(session, nowMs, bytes));
+        FetchSession session = withId.apply(freeId());
+        slots.put(session.id(), new Slot(session, nowMs, bytes));
         memory.add(bytes);
         return Optional.of(session);
     }
 
-    /// Accounts for a change in the session's partitions. Returns false, and removes the session, if it no longer
-    /// fits.
+    /// Accounts for a change in the session's partitions. Returns false if the session has been removed, which
+    /// happens here if it no longer fits.
     synchronized boolean onUpdated(FetchSession session, long nowMs) {
         Slot slot = slots.get(session.id());
-        if (slot == null) return true;
+        if (slot == null) return false;
+        if (!memory.fits(session.bytes() - slot.bytes)) session.dropForgotten();
         long growth = session.bytes() - slot.bytes;
         if (growth == 0) return true;
         if (!makeRoom(growth, nowMs)) {
@@ -65,11 +65,9 @@ final class FetchSessions {
     }
 
     private boolean evictIdle(long nowMs) {
-        var oldest = slots.entrySet().iterator();
-        Slot slot = oldest.next().getValue();
-        if (nowMs - slot.lastUsedMs < EVICTABLE_AFTER_MS) return false;
-        oldest.remove();
-        memory.add(-slot.bytes);
+        Slot oldest = slots.values().iterator().next();
+        if (nowMs - oldest.lastUsedMs < EVICTABLE_AFTER_MS) return false;
+        remove(oldest.session.id());
         return true;
     }
 
@@ -88,6 +86,8 @@ final class FetchSessions {
 
     synchronized void remove(int id) {
         Slot slot = slots.remove(id);
-        if (slot != null) memory.add(-slot.bytes);
+        if (slot == null) return;
+        memory.add(-slot.bytes);
+        slot.session.close();
     }
 }

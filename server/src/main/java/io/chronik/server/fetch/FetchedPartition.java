@@ -1,6 +1,5 @@
 package io.chronik.server.fetch;
 
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.server.net.response.SliceRecords;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -8,26 +7,25 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.jspecify.annotations.Nullable;
 
-/// The result of reading one target. A waiting fetch watches `replica` for changes from the view `seen`; both are
-/// null if there is no local replica. It holds a file slice until it is sent or [released][#release].
+/// One partition's part of a response. `readable` is the view to read its records from, or null if there are none
+/// for the consumer. Once they are read, `data` holds a slice until it is sent or [released][#release].
 record FetchedPartition(
+        SessionPartition source,
         FetchTarget target,
-        String topicName,
         PartitionData data,
-        @Nullable Partition replica,
-        @Nullable PartitionView seen) {
+        @Nullable PartitionView readable) {
 
     int sizeBytes() {
-        return data.records() == null ? 0 : data.records().sizeInBytes();
+        return data.records().sizeInBytes();
     }
 
-    Errors error() {
-        return Errors.forCode(data.errorCode());
+    boolean failed() {
+        return data.errorCode() != Errors.NONE.code();
     }
 
     /// Whether the response must be sent immediately, regardless of `fetch.min.bytes`.
     boolean urgent() {
-        return error() != Errors.NONE
+        return failed()
                 || data.divergingEpoch().epoch() >= 0
                 || data.preferredReadReplica() != FetchResponse.INVALID_PREFERRED_REPLICA_ID;
     }

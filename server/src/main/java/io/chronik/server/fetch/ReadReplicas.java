@@ -28,10 +28,15 @@ public final class ReadReplicas {
                 && view.assignment().isr().contains(self);
     }
 
+    /// Whether a consumer in `rack` can be sent to a follower at all.
+    boolean considers(String rack) {
+        return rackAware && !rack.isEmpty();
+    }
+
     /// The follower that a consumer in `rack` should read from instead of this node, the leader. Empty if the
     /// leader is in that rack or no ISR member is.
     OptionalInt preferred(String rack, PartitionView leader, int partition) {
-        if (!rackAware || rack.isEmpty()) return OptionalInt.empty();
+        if (!considers(rack)) return OptionalInt.empty();
         ClusterImage now = image.get();
         if (isIn(now, self, rack)) return OptionalInt.empty();
         Assignment assignment = leader.assignment();

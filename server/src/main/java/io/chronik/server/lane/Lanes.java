@@ -23,18 +23,30 @@ import org.slf4j.LoggerFactory;
 public final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
     private static final int WORKERS = 2;
+    /// Also the number of reads that a commit can find ahead of it at the disk.
+    private static final int DISK_READERS = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 16);
 
     private final java.util.concurrent.ExecutorService workers =
             Executors.newFixedThreadPool(WORKERS, named("chronik-worker-"));
     /// Its thread exists only while there is work.
     private final ThreadPoolExecutor background = new ThreadPoolExecutor(
             1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("chronik-background-"));
+    /// Its threads exist only while there is work. Its queue is bounded by the requests in flight.
+    private final ThreadPoolExecutor diskReaders = new ThreadPoolExecutor(
+            DISK_READERS,
+            DISK_READERS,
+            10,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            named("chronik-reader-"),
+            new ThreadPoolExecutor.DiscardPolicy());
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, named("chronik-timer-"));
     private final BiConsumer<String, Throwable> onFailure;
 
     public Lanes(BiConsumer<String, Throwable> onFailure) {
         this.onFailure = onFailure;
         background.allowCoreThreadTimeOut(true);
+        diskReaders.allowCoreThreadTimeOut(true);
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
@@ -53,6 +65,12 @@ public final class Lanes implements AutoCloseable {
     /// For work that may block on the disk. Never interrupted.
     public Executor workers() {
         return workers;
+    }
+
+    /// For consumers' reads from the disk, which must delay neither the event loops nor the workers. Never
+    /// interrupted. Tasks that arrive after [#close] are dropped.
+    public Executor diskReaders() {
+        return diskReaders;
     }
 
     long nowMs() {
@@ -97,6 +115,7 @@ public final class Lanes implements AutoCloseable {
     public void close() {
         timer.shutdown(); // Not shutdownNow: a timer thread may be draining a lane that does file I/O.
         background.shutdown();
+        diskReaders.shutdown();
         workers.shutdown();
         try {
             workers.awaitTermination(10, TimeUnit.SECONDS);

@@ -38,6 +38,7 @@ class FetchSessionTest {
             new LeaderHints(() -> ClusterImage.EMPTY, (_, _) -> Optional.empty()),
             new Random(1),
             new VirtualTime().lane(),
+            Runnable::run,
             new SilentMeter(),
             1 << 20,
             ReadAuthorizer.ALL,
@@ -157,7 +158,7 @@ class FetchSessionTest {
     @Test
     void anyNegativeLeaderEpochMeansThatTheClientDoesNotSay() {
         for (int epoch : new int[] {-1, -2, Integer.MIN_VALUE}) {
-            FetchTarget target = FetchTarget.of(new FetchTopic(), new FetchPartition().setCurrentLeaderEpoch(epoch));
+            FetchTarget target = FetchTarget.of(new FetchPartition().setCurrentLeaderEpoch(epoch));
             assertThat(target.currentLeaderEpoch()).isEqualTo(-1);
         }
     }

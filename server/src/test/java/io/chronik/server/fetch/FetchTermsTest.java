@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 class FetchTermsTest {
     private static final int MIB = 1 << 20;
 
-    private static WaitingFetch.Terms terms(int minBytes, int maxBytes, int nodeMaxBytes) {
+    private static FetchTerms terms(int minBytes, int maxBytes, int nodeMaxBytes) {
         FetchRequestData data = new FetchRequestData().setMinBytes(minBytes).setMaxBytes(maxBytes);
-        return WaitingFetch.Terms.of(new FetchRequest(data, (short) 17), nodeMaxBytes, null);
+        return FetchTerms.of(new FetchRequest(data, (short) 17), nodeMaxBytes, ReadPermissions.ALL);
     }
 
     private static int maxBytes(int minBytes, int maxBytes, int nodeMaxBytes) {

@@ -76,6 +76,7 @@ class LeastBytesTest {
                 new LeaderHints(() -> image, (_, _) -> Optional.empty()),
                 new Random(1),
                 node.time.pausableLane(),
+                Runnable::run,
                 new SilentMeter(),
                 ENOUGH,
                 ReadAuthorizer.ALL,

@@ -107,6 +107,7 @@ class ReplicatedReadsTest {
                 leaders,
                 new Random(1),
                 node.time.pausableLane(),
+                Runnable::run,
                 new SilentMeter(),
                 1 << 20,
                 ReadAuthorizer.ALL,

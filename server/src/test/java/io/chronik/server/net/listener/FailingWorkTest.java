@@ -233,6 +233,7 @@ class FailingWorkTest {
                         leaders,
                         new Random(1),
                         new DirectLane(),
+                        Runnable::run,
                         new SilentMeter(),
                         1 << 20,
                         ReadAuthorizer.ALL,

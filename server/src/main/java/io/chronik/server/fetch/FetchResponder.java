@@ -1,0 +1,66 @@
+package io.chronik.server.fetch;
+
+import io.chronik.server.api.records.FetchMeter;
+import io.chronik.server.api.records.LeaderHints;
+import io.chronik.server.net.ClientRequest;
+import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
+import org.apache.kafka.common.message.FetchResponseData.LeaderIdAndEpoch;
+import org.apache.kafka.common.message.FetchResponseData.NodeEndpoint;
+import org.apache.kafka.common.message.FetchResponseData.NodeEndpointCollection;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.FetchResponse;
+
+/// Builds, counts and sends Fetch responses. Thread-safe.
+final class FetchResponder {
+    private static final short FIRST_VERSION_WITH_HINTS = 16;
+
+    private final LeaderHints leaders;
+    private final FetchMeter meter;
+
+    FetchResponder(LeaderHints leaders, FetchMeter meter) {
+        this.leaders = leaders;
+        this.meter = meter;
+    }
+
+    void respond(ClientRequest request, int sessionId, List<FetchedPartition> results) {
+        FetchResponseData response = new FetchResponseData().setSessionId(sessionId);
+        SessionTopic last = null;
+        for (FetchedPartition result : results) {
+            SessionTopic topic = result.source().topic;
+            if (!topic.equals(last))
+                response.responses()
+                        .add(new FetchableTopicResponse().setTopic(topic.name).setTopicId(topic.id));
+            last = topic;
+            response.responses().getLast().partitions().add(result.data());
+            if (result.failed()) {
+                hint(request, result, response.nodeEndpoints());
+                meter.onFetchFailed(topic.resolvedName());
+            } else if (result.sizeBytes() > 0) meter.onFetched(topic.resolvedName(), result.sizeBytes());
+        }
+        request.reply(FetchResponse.of(response));
+    }
+
+    private void hint(ClientRequest request, FetchedPartition result, NodeEndpointCollection endpoints) {
+        if (request.header().apiVersion() < FIRST_VERSION_WITH_HINTS) return;
+        if (!LeaderHints.fit(Errors.forCode(result.data().errorCode()))) return;
+        SessionTopic topic = result.source().topic;
+        leaders.leader(topic.name, topic.id, result.target().partition()).ifPresent(leader -> {
+            result.data()
+                    .setCurrentLeader(
+                            new LeaderIdAndEpoch().setLeaderId(leader.nodeId()).setLeaderEpoch(leader.epoch()));
+            if (endpoints.find(leader.nodeId()) != null) return;
+            leaders.node(leader.nodeId(), request.connection())
+                    .ifPresent(node -> endpoints.add(new NodeEndpoint()
+                            .setNodeId(node.id())
+                            .setHost(node.host())
+                            .setPort(node.port())
+                            .setRack(node.rack())));
+        });
+    }
+
+    static void respondWithError(ClientRequest request, Errors error) {
+        request.reply(FetchResponse.of(new FetchResponseData().setErrorCode(error.code())));
+    }
+}
