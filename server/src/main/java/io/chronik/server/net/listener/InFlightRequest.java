@@ -7,9 +7,6 @@ import io.chronik.server.net.frame.FrameReader.Frame;
 import io.chronik.server.net.response.ErrorResponses;
 import io.chronik.server.net.response.RequestOutcome;
 import io.chronik.server.net.response.ResponseEncoder;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.errors.ApiException;
@@ -96,10 +93,8 @@ final class InFlightRequest implements ClientRequest {
         if (header.apiKey() == ApiKeys.FETCH)
             return new RequestOutcome.Body(response); // It may refer to segment files.
         try {
-            List<Object> parts = ResponseEncoder.encode(
-                            header, response, responseVersion(), connection.allocator(), false)
-                    .list();
-            return new RequestOutcome.Encoded(Unpooled.wrappedBuffer(parts.toArray(ByteBuf[]::new)));
+            return new RequestOutcome.Encoded(
+                    ResponseEncoder.toBuffer(header, response, responseVersion(), connection.allocator()));
         } catch (RuntimeException e) {
             return new RequestOutcome.Body(response);
         }

@@ -34,7 +34,7 @@ final class ResponseQueue {
     /// Responses that were written to the channel, but not yet to the socket.
     private int unsent;
     private boolean unflushed;
-    private boolean sendfile = true;
+    private boolean zeroCopy = true;
 
     /// `onSent` is called when a response has been written to the socket, or has failed. `hangUp` closes the
     /// connection.
@@ -58,9 +58,9 @@ final class ResponseQueue {
         return unanswered.size() + unsent;
     }
 
-    /// Disables sendfile, because the bytes must pass through TLS.
+    /// Disables sendfile and lent memory, because the bytes must pass through TLS.
     void sendCopies() {
-        sendfile = false;
+        zeroCopy = false;
     }
 
     /// Whether no request is waiting for its response.
@@ -144,23 +144,19 @@ final class ResponseQueue {
         return 0;
     }
 
-    private ResponseEncoder.Parts encode(InFlightRequest request, AbstractResponse response) {
-        return ResponseEncoder.encode(request.header(), response, request.responseVersion(), channel.alloc(), sendfile);
+    private ResponseEncoder.Encoded encode(InFlightRequest request, AbstractResponse response) {
+        return ResponseEncoder.forChannel(request.header(), response, request.responseVersion(), channel, zeroCopy);
     }
 
-    private long send(ResponseEncoder.Parts parts) {
-        int last = parts.list().size() - 1;
-        for (int i = 0; i < last; i++) {
-            var _ = channel.write(parts.list().get(i), channel.voidPromise());
-        }
-        send(parts.list().get(last));
-        return parts.sizeBytes();
+    private long send(ResponseEncoder.Encoded encoded) {
+        send(encoded.message());
+        return encoded.sizeBytes();
     }
 
-    private void send(Object lastPart) {
+    private void send(Object message) {
         unsent++;
         unflushed = true;
-        channel.write(lastPart).addListener(onSent);
+        channel.write(message).addListener(onSent);
     }
 
     /// Earlier responses are still sent.

@@ -1,18 +1,16 @@
 package io.chronik.server.net.response;
 
 import io.chronik.log.read.LogSlice;
+import io.chronik.server.net.response.ResponseChunks.Insertion;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.Unpooled;
-import io.netty.util.ReferenceCountUtil;
-import java.io.EOFException;
+import io.netty.channel.Channel;
+import io.netty.handler.stream.ChunkedWriteHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.apache.kafka.common.protocol.MessageSizeAccumulator;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.Writable;
@@ -21,127 +19,99 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
+import org.jspecify.annotations.Nullable;
 
-/// Encodes a response as a list of buffers and, where its records are slices of a segment, file regions.
+/// Encodes a response as one buffer, with the records of its slices copied in. If there are too many of them for
+/// that, or the peer is not reading, the slices are left for [ResponseChunks] to send later.
 ///
-/// Records are copied in only two cases: when a slice has no file channel, and when the response is short. For a
-/// short response, a system call and a TCP segment per part would cost more than the copy, and wake the reader each
-/// time.
+/// The response's slices belong to the result. On failure, they are closed and nothing is left behind.
 public final class ResponseEncoder implements Writable {
-    /// Buffers, [SliceRegion]s and [SliceChunks] in order. The receiver writes or releases them. `sizeBytes` is the
-    /// size of the whole frame.
-    public record Parts(List<Object> list, int sizeBytes) {}
+    /// `message` is for the channel: its receiver writes or releases it. `sizeBytes` is the size of the whole frame.
+    public record Encoded(Object message, int sizeBytes) {}
 
-    /// A response with fewer bytes of records is one buffer.
-    private static final int SHORT_BYTES = 32 * 1024;
-
-    private final boolean sendfile;
-    private final boolean isShort;
     private final ByteBuf buffer;
-    private final ArrayList<Object> parts = new ArrayList<>(1);
-    private final List<SliceRecords> taken = new ArrayList<>(0);
+    /// Null if slices are copied.
+    private final @Nullable Queue<Insertion> insertions;
 
-    private ResponseEncoder(ByteBuf buffer, boolean sendfile, boolean isShort) {
+    private ResponseEncoder(ByteBuf buffer, @Nullable Queue<Insertion> insertions) {
         this.buffer = buffer;
-        this.sendfile = sendfile;
-        this.isShort = isShort;
+        this.insertions = insertions;
     }
 
-    /// Encodes `response` to `request` in the request's version (v0 for an ApiVersions of a version unknown here).
-    /// On failure nothing is left behind: buffers are released and all slices of the response are closed.
-    public static Parts encode(
+    /// Encodes `response` to `request` as one buffer. `version` is the request's, or 0 for an ApiVersions of a
+    /// version unknown here.
+    public static ByteBuf toBuffer(
+            RequestHeader request, AbstractResponse response, short version, ByteBufAllocator allocator) {
+        return (ByteBuf) encode(request, response, version, allocator, Integer.MAX_VALUE, false).message;
+    }
+
+    /// Encodes `response` for `channel`, on its event loop. `zeroCopy` is false if the bytes must pass through TLS.
+    public static Encoded forChannel(
+            RequestHeader request, AbstractResponse response, short version, Channel channel, boolean zeroCopy) {
+        int copiedBytes = channel.isWritable() ? ResponseChunks.COPIED_BYTES : 0;
+        Encoded encoded = encode(request, response, version, channel.alloc(), copiedBytes, zeroCopy);
+        // Only the connections that need this handler pay for it. Those with TLS have it from the start.
+        if (encoded.message instanceof ResponseChunks && channel.pipeline().get(ChunkedWriteHandler.class) == null)
+            channel.pipeline().addFirst(new ChunkedWriteHandler());
+        return encoded;
+    }
+
+    private static Encoded encode(
             RequestHeader request,
             AbstractResponse response,
             short version,
             ByteBufAllocator allocator,
-            boolean sendfile) {
+            int maxCopiedBytes,
+            boolean zeroCopy) {
         ResponseHeader header = request.toResponseHeader();
         ObjectSerializationCache cache = new ObjectSerializationCache();
         MessageSizeAccumulator size = new MessageSizeAccumulator();
-        ResponseEncoder encoder = null;
+        ByteBuf buffer = null;
         try {
             header.data().addSize(size, cache, header.headerVersion());
             response.data().addSize(size, cache, version);
-            boolean isShort = size.totalSize() - size.sizeExcludingZeroCopy() < SHORT_BYTES;
-            int ownBytes = 4 + (isShort ? size.totalSize() : size.sizeExcludingZeroCopy());
-            encoder = new ResponseEncoder(allocator.directBuffer(ownBytes), sendfile, isShort);
+            int frameBytes = 4 + size.totalSize();
+            int sliceBytes = ResponseSlices.sizeBytes(response);
+            Queue<Insertion> insertions = sliceBytes > maxCopiedBytes ? new ArrayDeque<>() : null;
+            buffer = allocator.directBuffer(insertions == null ? frameBytes : frameBytes - sliceBytes);
+            ResponseEncoder encoder = new ResponseEncoder(buffer, insertions);
             encoder.writeInt(size.totalSize());
             header.data().write(encoder, cache, header.headerVersion());
             response.data().write(encoder, cache, version);
-            return new Parts(encoder.finished(), 4 + size.totalSize());
+            if (insertions != null)
+                return new Encoded(new ResponseChunks(buffer, insertions, frameBytes, zeroCopy), frameBytes);
         } catch (RuntimeException | Error e) {
-            if (encoder != null) encoder.release();
-            ResponseSlices.closeExcept(response, encoder == null ? List.of() : encoder.taken);
+            if (buffer != null) buffer.release();
+            ResponseSlices.close(response);
             throw e;
         }
-    }
-
-    private List<Object> finished() {
-        if (parts.isEmpty() || buffer.isReadable()) parts.add(buffer);
-        else buffer.release();
-        return parts;
-    }
-
-    private void release() {
-        parts.forEach(ReferenceCountUtil::release);
-        buffer.release();
-    }
-
-    private void cut() {
-        if (buffer.isReadable()) parts.add(buffer.readRetainedSlice(buffer.readableBytes()));
+        ResponseSlices.close(response);
+        return new Encoded(buffer, buffer.readableBytes());
     }
 
     @Override
     public void writeRecords(BaseRecords records) {
         switch (records) {
-            case MemoryRecords memory -> writeByteBuffer(memory.buffer());
-            case SliceRecords slice -> writeSlice(slice);
+            case MemoryRecords memory -> {
+                if (memory.sizeInBytes() > 0) writeByteBuffer(memory.buffer());
+            }
+            case SliceRecords(LogSlice slice) -> writeSlice(slice);
             default -> throw new IllegalArgumentException("cannot send " + records.getClass());
         }
     }
 
-    private void writeSlice(SliceRecords records) {
-        LogSlice slice = records.slice();
-        taken.add(records);
-        Optional<FileChannel> channel = slice.channel();
-        if (slice.sizeBytes() > 0 && channel.isPresent() && !isShort) {
-            cut();
-            parts.add(sendfile ? new SliceRegion(channel.get(), slice) : new SliceChunks(channel.get(), slice));
-            return;
-        }
-        try (slice) {
-            if (slice.sizeBytes() == 0) return;
-            if (channel.isPresent() && isShort) copy(channel.get(), slice);
-            else writeByteBuffer(wholeCopy(slice));
+    private void writeSlice(LogSlice slice) {
+        try {
+            if (insertions != null) insertions.add(new Insertion(buffer.writerIndex(), slice));
+            else ResponseChunks.copy(slice, 0, slice.sizeBytes(), buffer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void copy(FileChannel channel, LogSlice slice) throws IOException {
-        for (int copied = 0; copied < slice.sizeBytes(); ) {
-            int count = buffer.writeBytes(channel, slice.filePosition() + copied, slice.sizeBytes() - copied);
-            if (count <= 0) throw endsEarly();
-            copied += count;
-        }
-    }
-
-    /// The frame's size is already written: fewer bytes would shift all that follow.
-    private static ByteBuffer wholeCopy(LogSlice slice) throws IOException {
-        ByteBuffer bytes = slice.copy();
-        if (bytes.remaining() != slice.sizeBytes()) throw endsEarly();
-        return bytes;
-    }
-
-    static EOFException endsEarly() {
-        return new EOFException("the slice ends early");
-    }
-
     @Override
     public void writeByteBuffer(ByteBuffer bytes) {
-        if (!bytes.hasRemaining()) return;
-        cut();
-        parts.add(Unpooled.wrappedBuffer(bytes));
+        buffer.writeBytes(bytes.duplicate());
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.tls.ListenerTls;
 import io.chronik.server.tls.TestCa;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,12 +25,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -52,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Fetch replies made of file slices: bytes arrive exactly, and every slice is closed exactly once.
+/// Fetch replies made of log slices: bytes arrive exactly, and every slice is closed exactly once.
 @ExtendWith(NoLeaks.class)
 class FetchedSlicesTest {
     private static final FetchRequest FETCH = new FetchRequest(new FetchRequestData(), (short) 12);
@@ -65,6 +67,8 @@ class FetchedSlicesTest {
     private FileChannel channel;
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger closedTwice = new AtomicInteger();
+
+    private final AtomicLong copiedBytes = new AtomicLong();
 
     @BeforeEach
     void write() throws IOException {
@@ -86,6 +90,8 @@ class FetchedSlicesTest {
         private final int position;
         private final int sizeBytes;
         private final boolean hasChannel;
+        private boolean lends;
+        private ByteBuffer lent = ByteBuffer.allocate(0);
         private final AtomicInteger closes = new AtomicInteger();
 
         Slice(int position, int sizeBytes, boolean hasChannel) {
@@ -115,6 +121,20 @@ class FetchedSlicesTest {
             return hasChannel ? Optional.of(channel) : Optional.empty();
         }
 
+        /// Two views, which turn to zeros when the slice is closed, as recycled memory changes.
+        @Override
+        public List<ByteBuffer> lend() {
+            if (!lends) return List.of();
+            lent = ByteBuffer.allocateDirect(sizeBytes).put(copy());
+            return List.of(lent.slice(0, sizeBytes / 3), lent.slice(sizeBytes / 3, sizeBytes - sizeBytes / 3));
+        }
+
+        @Override
+        public void copyTo(int from, ByteBuffer target) throws IOException {
+            copiedBytes.addAndGet(target.remaining());
+            LogSlice.super.copyTo(from, target);
+        }
+
         @Override
         public ByteBuffer copy() {
             return ByteBuffer.wrap(file, position, Math.min(sizeBytes, FILE_BYTES - position));
@@ -123,6 +143,7 @@ class FetchedSlicesTest {
         @Override
         public void close() {
             if (closes.incrementAndGet() > 1) closedTwice.incrementAndGet();
+            lent.put(0, new byte[lent.capacity()]);
             open.decrementAndGet();
         }
     }
@@ -142,6 +163,12 @@ class FetchedSlicesTest {
         return new SliceRecords(new Slice(position, sizeBytes, hasChannel));
     }
 
+    private SliceRecords lending(int position, int sizeBytes) {
+        Slice slice = new Slice(position, sizeBytes, false);
+        slice.lends = true;
+        return new SliceRecords(slice);
+    }
+
     private static byte[] bytes(PartitionData partition) {
         ByteBuffer buffer = ((MemoryRecords) partition.records()).buffer();
         byte[] bytes = new byte[buffer.remaining()];
@@ -150,7 +177,7 @@ class FetchedSlicesTest {
     }
 
     private byte[] part(int position, int sizeBytes) {
-        return java.util.Arrays.copyOfRange(file, position, position + sizeBytes);
+        return Arrays.copyOfRange(file, position, position + sizeBytes);
     }
 
     @Test
@@ -189,13 +216,12 @@ class FetchedSlicesTest {
         // Given
         FetchResponse response = response(slice(3, 20_000, true), slice(0, 0, true), slice(9, 12_000, true));
         // When
-        ResponseEncoder.Parts parts =
-                ResponseEncoder.encode(header(), response, (short) 12, PooledByteBufAllocator.DEFAULT, true);
+        ResponseEncoder.Encoded encoded =
+                ResponseEncoder.forChannel(header(), response, (short) 12, new EmbeddedChannel(), true);
         // Then
         assertThat(open).hasValue(0);
-        assertThat(parts.list()).hasSize(1);
-        ByteBuf frame = (ByteBuf) parts.list().getFirst();
-        assertThat(frame.readableBytes()).isEqualTo(parts.sizeBytes());
+        ByteBuf frame = (ByteBuf) encoded.message();
+        assertThat(frame.readableBytes()).isEqualTo(encoded.sizeBytes());
         FetchResponse got = (FetchResponse)
                 AbstractResponse.parseResponse(frame.skipBytes(4).nioBuffer(), header());
         List<PartitionData> partitions = got.data().responses().get(0).partitions();
@@ -204,13 +230,82 @@ class FetchedSlicesTest {
         frame.release();
     }
 
+    @Test
+    void anyMixOfCopiedLentAndSentSlicesArrivesExactly() throws Exception {
+        for (boolean epoll : new boolean[] {true, false}) {
+            RequestHandler handler = request -> {
+                Random random = new Random(request.header().correlationId());
+                request.reply(response(Arrays.stream(sizes(random))
+                        .mapToObj(size ->
+                                random.nextBoolean() ? lending(size, size) : slice(size, size, random.nextBoolean()))
+                        .toArray(SliceRecords[]::new)));
+            };
+            try (TestServer server = new TestServer(EventLoops.start(1, epoll), NetworkSettings.defaults(), handler);
+                    RawClient client = new RawClient(server.listener.address(), 65_536)) {
+                // When
+                for (int seed = 0; seed < 20; seed++) client.send(FETCH, seed);
+                // Then
+                for (int seed = 0; seed < 20; seed++) {
+                    FetchResponse got = (FetchResponse) client.receive(FETCH, seed);
+                    List<PartitionData> parts =
+                            got.data().responses().getFirst().partitions();
+                    int[] sizes = sizes(new Random(seed));
+                    assertThat(parts).hasSameSizeAs(sizes);
+                    for (int i = 0; i < sizes.length; i++)
+                        assertThat(Arrays.mismatch(bytes(parts.get(i)), part(sizes[i], sizes[i])))
+                                .as("seed %d, slice %d", seed, i)
+                                .isEqualTo(-1);
+                }
+            }
+        }
+    }
+
+    private static int[] sizes(Random random) {
+        return random.ints(1 + random.nextInt(30), 0, 20)
+                .map(bits -> random.nextInt(1 << bits))
+                .toArray();
+    }
+
+    @Test
+    void largeSlicesInMemoryGoOutInOneWriteWithoutACopy() {
+        // Given
+        EmbeddedChannel socket = new EmbeddedChannel();
+        FetchResponse response = response(lending(0, 200_000), lending(1, 100), lending(2, 300_000));
+        ResponseEncoder.Encoded encoded = ResponseEncoder.forChannel(header(), response, (short) 12, socket, true);
+        // When
+        socket.writeOutbound(encoded.message());
+        // Then
+        ByteBuf written = socket.readOutbound();
+        assertThat(written.readableBytes()).isEqualTo(encoded.sizeBytes());
+        assertThat(copiedBytes).hasValue(100);
+        assertThat(open).hasValue(2);
+        written.release();
+    }
+
+    @Test
+    void nothingIsCopiedForAPeerThatDoesNotRead() {
+        // Given
+        EmbeddedChannel socket = new EmbeddedChannel();
+        socket.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
+        // When
+        for (int sizeBytes : new int[] {1_000, FILE_BYTES}) {
+            FetchResponse response = response(slice(0, sizeBytes, false));
+            socket.writeOutbound(ResponseEncoder.forChannel(header(), response, (short) 12, socket, true)
+                    .message());
+        }
+        // Then
+        assertThat(copiedBytes).hasValue(0);
+        var _ = socket.close();
+    }
+
     private static RequestHeader header() {
         return new RequestHeader(ApiKeys.FETCH, (short) 12, "client", 1);
     }
 
     @Test
     void aReaderThatGoesAwayInTheMiddleLeavesNothingOpen() throws Exception {
-        RequestHandler handler = request -> request.reply(response(slice(0, FILE_BYTES, true), slice(0, 10, true)));
+        RequestHandler handler =
+                request -> request.reply(response(lending(0, 500_000), slice(0, FILE_BYTES, true), slice(0, 10, true)));
         try (TestServer server = new TestServer(NetworkSettings.defaults(), handler)) {
             for (int i = 0; i < 10; i++) {
                 try (RawClient client = new RawClient(server.listener.address(), 8192)) {
@@ -312,7 +407,7 @@ class FetchedSlicesTest {
     @Test
     void aSliceShorterThanItSaysIsAnsweredWithAnErrorOrEndsTheConnection() throws Exception {
         RequestHandler handler = request -> {
-            int sizeBytes = request.header().correlationId() < 2 ? 20 : 100_000;
+            int sizeBytes = request.header().correlationId() < 2 ? 20 : 200_000;
             boolean hasChannel = request.header().correlationId() % 2 == 1;
             request.reply(response(slice(FILE_BYTES - 10, sizeBytes, hasChannel), slice(0, 10, true)));
         };
@@ -321,8 +416,8 @@ class FetchedSlicesTest {
                 try (RawClient client = server.client()) {
                     client.send(FETCH, correlationId);
                     client.socket().setSoTimeout(3000);
-                    // The last one is long enough for sendfile, which finds out when the beginning has been sent.
-                    if (correlationId == 3) assertThat(client.closedByServer()).isTrue();
+                    // A long response is read while it is sent, when it is too late for an error.
+                    if (correlationId >= 2) assertThat(client.closedByServer()).isTrue();
                     else
                         assertThat(client.receive(FETCH, correlationId).errorCounts())
                                 .containsOnlyKeys(Errors.UNKNOWN_SERVER_ERROR);

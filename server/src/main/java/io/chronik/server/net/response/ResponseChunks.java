@@ -1,0 +1,189 @@
+package io.chronik.server.net.response;
+
+import io.chronik.log.read.LogSlice;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.stream.ChunkedInput;
+import io.netty.util.AbstractReferenceCounted;
+import io.netty.util.ReferenceCounted;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.List;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/// A response with many bytes of records, which is handed to the socket one chunk at a time as the peer reads. So a
+/// stalled peer holds one chunk in memory, however large its responses are. Runs on the connection's event loop.
+///
+/// A chunk is one system call: a gathered write of copied and lent bytes, or a sendfile. Every slice is closed once,
+/// here or by the chunk that has taken it over.
+final class ResponseChunks extends AbstractReferenceCounted implements ChunkedInput<Object> {
+    /// The bytes that a chunk copies. They are still in the CPU cache when they are sent or encrypted.
+    static final int COPIED_BYTES = 128 * 1024;
+
+    /// A chunk that has reached this size takes no further slice.
+    private static final int LENT_BYTES = 1024 * 1024;
+
+    /// A smaller slice is cheaper to copy than to lend or to send with a system call of its own.
+    private static final int LARGE_SLICE_BYTES = 16 * 1024;
+
+    /// The records that belong before the byte `index` of the other fields.
+    record Insertion(int index, LogSlice slice) {}
+
+    private final ByteBuf fields;
+    private final Queue<Insertion> insertions;
+    private final boolean zeroCopy;
+    private final int sizeBytes;
+    /// How much of the first insertion has been copied.
+    private int copiedBytes;
+
+    /// Chunks hold parts of this buffer. It is replaced when it is full.
+    private ByteBuf copies = Unpooled.EMPTY_BUFFER;
+
+    private int handedBytes;
+    private boolean closed;
+
+    /// Takes over `fields` and the slices. Without `zeroCopy`, all bytes are copied, as TLS needs them.
+    ResponseChunks(ByteBuf fields, Queue<Insertion> insertions, int sizeBytes, boolean zeroCopy) {
+        this.fields = fields;
+        this.insertions = insertions;
+        this.sizeBytes = sizeBytes;
+        this.zeroCopy = zeroCopy;
+    }
+
+    @Override
+    public Object readChunk(ByteBufAllocator allocator) throws IOException {
+        LogSlice slice = nextSlice();
+        FileChannel file = slice == null ? null : fileToSend(slice);
+        if (slice != null && file != null) {
+            insertions.remove();
+            handedBytes += slice.sizeBytes();
+            return new SliceRegion(file, slice);
+        }
+        if (!copies.isWritable()) {
+            int capacity = Math.min(COPIED_BYTES, sizeBytes - handedBytes);
+            ByteBuf full = copies;
+            copies = allocator.directBuffer(capacity, capacity);
+            full.release();
+        }
+        LentBuffers chunk = new LentBuffers(allocator);
+        try {
+            fill(chunk);
+            handedBytes += chunk.readableBytes();
+            return chunk;
+        } catch (IOException | RuntimeException failure) {
+            chunk.release();
+            throw failure;
+        }
+    }
+
+    private void fill(LentBuffers chunk) throws IOException {
+        while (copies.isWritable() && chunk.readableBytes() < LENT_BYTES && hasMore()) {
+            LogSlice slice = nextSlice();
+            if (slice == null) {
+                copies.writeBytes(fields, Math.min(copies.writableBytes(), fieldBytesAhead()));
+                continue;
+            }
+            if (fileToSend(slice) != null) break;
+            List<ByteBuffer> views = avoidsCopy(slice) ? slice.lend() : List.of();
+            if (views.isEmpty()) {
+                copyMore(slice);
+            } else {
+                moveCopies(chunk);
+                insertions.remove();
+                chunk.add(slice, views);
+            }
+        }
+        moveCopies(chunk);
+    }
+
+    private boolean hasMore() {
+        return fields.isReadable() || !insertions.isEmpty();
+    }
+
+    /// Null if fields come first.
+    private @Nullable LogSlice nextSlice() {
+        Insertion next = insertions.peek();
+        return next != null && next.index == fields.readerIndex() ? next.slice : null;
+    }
+
+    private int fieldBytesAhead() {
+        Insertion next = insertions.peek();
+        return next == null ? fields.readableBytes() : next.index - fields.readerIndex();
+    }
+
+    private boolean avoidsCopy(LogSlice slice) {
+        return zeroCopy && copiedBytes == 0 && slice.sizeBytes() >= LARGE_SLICE_BYTES;
+    }
+
+    private @Nullable FileChannel fileToSend(LogSlice slice) {
+        return avoidsCopy(slice) ? slice.channel().orElse(null) : null;
+    }
+
+    private void copyMore(LogSlice slice) throws IOException {
+        int count = Math.min(copies.writableBytes(), slice.sizeBytes() - copiedBytes);
+        copy(slice, copiedBytes, count, copies);
+        copiedBytes += count;
+        if (copiedBytes < slice.sizeBytes()) return;
+        copiedBytes = 0;
+        insertions.remove().slice.close();
+    }
+
+    /// Appends `count` bytes of `slice`, from its byte `from`, to `target`, which has room for them.
+    static void copy(LogSlice slice, int from, int count, ByteBuf target) throws IOException {
+        ByteBuffer window = target.internalNioBuffer(target.writerIndex(), count);
+        slice.copyTo(from, window);
+        // The frame's size is already written: fewer bytes would shift all that follow.
+        if (window.hasRemaining()) throw new IOException("the slice ends early");
+        target.writerIndex(target.writerIndex() + count);
+    }
+
+    private void moveCopies(LentBuffers chunk) {
+        if (copies.isReadable()) chunk.addComponent(true, copies.readRetainedSlice(copies.readableBytes()));
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Netty's interface still has it.
+    public Object readChunk(ChannelHandlerContext context) throws IOException {
+        return readChunk(context.alloc());
+    }
+
+    @Override
+    public boolean isEndOfInput() {
+        return handedBytes == sizeBytes;
+    }
+
+    @Override
+    public long length() {
+        return sizeBytes;
+    }
+
+    @Override
+    public long progress() {
+        return handedBytes;
+    }
+
+    /// Netty closes a chunked input that was sent, releases one that was never started, and does both if it was
+    /// sent in part.
+    @Override
+    public void close() {
+        if (closed) return;
+        closed = true;
+        fields.release();
+        copies.release();
+        while (!insertions.isEmpty()) insertions.remove().slice.close();
+    }
+
+    @Override
+    protected void deallocate() {
+        close();
+    }
+
+    @Override
+    public ReferenceCounted touch(Object hint) {
+        return this;
+    }
+}
