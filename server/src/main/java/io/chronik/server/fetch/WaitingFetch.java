@@ -2,6 +2,7 @@ package io.chronik.server.fetch;
 
 import io.chronik.base.Lane;
 import io.chronik.server.net.ClientRequest;
+import io.chronik.server.net.response.SliceLoader;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -58,7 +59,8 @@ final class WaitingFetch {
             due = PartitionReader.readAll(results, terms)
                     || context.timers.nowMs() >= deadlineMs
                     || !session.isCurrent(turn);
-            if (due && fromDisk) SliceLoader.load(results);
+            if (due && fromDisk)
+                SliceLoader.load(results.stream().map(FetchedPartition::data).toList());
         } catch (RuntimeException broken) {
             results.forEach(FetchedPartition::release);
             onEnd.run();

@@ -1,19 +1,19 @@
-package io.chronik.server.fetch;
+package io.chronik.server.net.response;
 
 import io.chronik.log.read.LogSlice;
-import io.chronik.server.net.response.SliceRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Brings the file slices of a response into the page cache, so that sending them does not block an event loop. It
 /// sends them to the null device, which copies nothing. Blocks.
-final class SliceLoader {
+public final class SliceLoader {
     private static final Logger LOG = LoggerFactory.getLogger(SliceLoader.class);
     private static final Path NULL_DEVICE = Path.of("/dev/null");
     private static final int SCRATCH_BYTES = 64 * 1024;
@@ -21,10 +21,10 @@ final class SliceLoader {
     private SliceLoader() {}
 
     /// A failure is only logged: if the disk is at fault, sending the slice fails too.
-    static void load(List<FetchedPartition> partitions) {
+    public static void load(List<PartitionData> partitions) {
         try (FileChannel nowhere = FileChannel.open(NULL_DEVICE, StandardOpenOption.WRITE)) {
-            for (FetchedPartition partition : partitions)
-                if (partition.data().records() instanceof SliceRecords(LogSlice slice)) load(slice, nowhere);
+            for (PartitionData partition : partitions)
+                if (partition.records() instanceof SliceRecords(LogSlice slice)) load(slice, nowhere);
         } catch (IOException failure) {
             LOG.atDebug().setCause(failure).log("could not load a fetch response into the page cache");
         }
