@@ -36,7 +36,9 @@ public final class SlowRequestOffloader implements RequestInterceptor {
             ApiKeys.END_TXN);
 
     private static final int SMALL_REQUEST_BYTES = 16 * 1024;
-    private static final int FEW_PARTITIONS = 1_000;
+
+    /// A Metadata response with no more partitions than this is built on an event loop.
+    public static final int FEW_PARTITIONS = 1_000;
 
     private final RequestInterceptor interceptor;
     private final Supplier<ClusterImage> image;

@@ -33,6 +33,8 @@ public interface PeerNetwork extends AutoCloseable {
         LINK_THROTTLE,
         /// Asks what a node's disk has of the trashed topics.
         TRASH,
+        /// Asks whether a leader is alive, before a Metadata response names it.
+        LEADER_CHECKS,
         PROBE
     }
 

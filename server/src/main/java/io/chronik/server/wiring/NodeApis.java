@@ -11,6 +11,7 @@ import io.chronik.server.api.cluster.AutoTopicCreator;
 import io.chronik.server.api.cluster.ControllerHandlers;
 import io.chronik.server.api.cluster.DescribeClusterHandler;
 import io.chronik.server.api.cluster.DescribeTopicPartitionsHandler;
+import io.chronik.server.api.cluster.LibrdkafkaMetadataHandler;
 import io.chronik.server.api.cluster.MetadataHandler;
 import io.chronik.server.api.configs.ConfigApis;
 import io.chronik.server.api.configs.GeneratedSettings;
@@ -55,17 +56,18 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         return build(
                 security.requestAuthorizer(),
                 security.readAuthorizer(),
-                node.resources().metrics().fetched());
+                node.resources().metrics().fetched(), new LibrdkafkaMetadataHandler(node.metadata(), metadataHandler(), leaderChecks()));
     }
 
     /// For nodes that act as clients. No ACL applies, and their fetches do not count as consumer traffic.
     Apis forNodes() {
-        return build(RequestInterceptor.OPEN, ReadAuthorizer.ALL, FetchMeter.NONE);
+        return build(RequestInterceptor.OPEN, ReadAuthorizer.ALL, FetchMeter.NONE, metadataHandler());
     }
 
-    private Apis build(RequestInterceptor interceptor, ReadAuthorizer reads, FetchMeter fetched) {
+    private Apis build(RequestInterceptor interceptor, ReadAuthorizer reads, FetchMeter fetched, ApiHandler metadata) {
         Apis.Builder apis = new Apis.Builder(new SlowRequestOffloader(interceptor, node.metadata()::image));
         addRecords(apis, reads, fetched);
+        apis.add(ApiKeys.METADATA, metadata);
         addDescriptions(apis);
         apis.add(ApiKeys.FIND_COORDINATOR, coordinators.findCoordinatorHandler(node.addresses()));
         addAdministration(apis);
@@ -153,10 +155,22 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         apis.add(ApiKeys.DESCRIBE_PRODUCERS, new DescribeProducersHandler(lookup));
     }
 
-    private void addDescriptions(Apis.Builder apis) {
+    private MetadataHandler metadataHandler() {
         AutoTopicCreator creation =
                 new AutoTopicCreator(node.metadata(), config().topics().autoCreate());
-        apis.add(ApiKeys.METADATA, new MetadataHandler(node.metadata(), node.addresses(), creation));
+        return new MetadataHandler(node.metadata(), node.addresses(), creation);
+    }
+
+    private LibrdkafkaMetadataHandler.Environment leaderChecks() {
+        NodeResources resources = node.resources();
+        return new LibrdkafkaMetadataHandler.Environment(
+                config().nodeId(),
+                resources.peers().network(),
+                resources.lanes().lane("leader checks", resources.peers().clock()),
+                resources.loops().executor());
+    }
+
+    private void addDescriptions(Apis.Builder apis) {
         apis.add(
                 ApiKeys.DESCRIBE_CLUSTER,
                 ofFeatures.clientExtensions().orElse(new DescribeClusterHandler(node.metadata(), node.addresses())));

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -36,11 +37,22 @@ public final class MetadataHandler implements ApiHandler {
     private final MetadataService metadata;
     private final AdvertisedAddress addresses;
     private final AutoTopicCreator creation;
+    private final Predicate<NodeImage> listed;
 
     public MetadataHandler(MetadataService metadata, AdvertisedAddress addresses, AutoTopicCreator creation) {
+        this(metadata, addresses, creation, node -> !node.fenced());
+    }
+
+    private MetadataHandler(MetadataService metadata, AdvertisedAddress addresses, AutoTopicCreator creation, Predicate<NodeImage> listed) {
         this.metadata = metadata;
         this.addresses = addresses;
         this.creation = creation;
+        this.listed = listed;
+    }
+
+    /// The same handler, whose responses list `brokers` instead of the unfenced nodes.
+    MetadataHandler listing(Predicate<NodeImage> brokers) {
+        return new MetadataHandler(metadata, addresses, creation, brokers);
     }
 
     @Override
@@ -154,7 +166,7 @@ public final class MetadataHandler implements ApiHandler {
                                 ? AuthorizedOperations.CLUSTER
                                 : AuthorizedOperations.NOT_ASKED);
         for (NodeImage node : metadata.image().nodes().values()) {
-            if (node.fenced()) continue;
+            if (!listed.test(node)) continue;
             addresses
                     .endpointFor(node.id(), request.connection())
                     .ifPresent(endpoint -> data.brokers()
