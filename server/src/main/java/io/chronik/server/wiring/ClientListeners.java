@@ -9,10 +9,10 @@ import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.listener.SocketServer;
 import io.chronik.server.net.transport.BindFailure;
+import io.chronik.server.net.transport.BoundPort;
 import io.chronik.server.quota.ConnectionOverrides;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.server.tls.NodeTls;
-import java.net.InetSocketAddress;
 import java.util.function.UnaryOperator;
 
 /// Opens the listeners for Kafka clients, with TLS, authentication, quotas and authorization in front of every
@@ -36,9 +36,8 @@ record ClientListeners(InstalledNode installed) {
                 resources.metrics().network());
         resources.lifecycle().onStop((AutoCloseable) () -> server.close(DRAIN_MS));
         for (Listener listener : resources.config().listeners().clients()) {
-            InetSocketAddress address =
-                    ListenerAddresses.toBind(listener.bind(), resources.node().port(listener));
-            server.listen(listener.name(), address, security.forListener(listener), requests);
+            BoundPort port = resources.clientPorts().take(listener.name());
+            server.listen(listener.name(), port, security.forListener(listener), requests);
         }
 
         resources

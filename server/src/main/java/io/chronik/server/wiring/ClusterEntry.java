@@ -9,6 +9,7 @@ import io.chronik.server.config.NodeConfig;
 import io.chronik.server.lane.Lanes;
 import io.chronik.server.membership.ClusterDiscovery;
 import io.chronik.server.membership.PeerClusterQuery;
+import io.chronik.server.net.transport.BindFailure;
 import io.chronik.server.quorum.NodeIdentity;
 import io.chronik.server.quorum.RaftSettings;
 import io.chronik.server.quorum.address.AddressAnnouncer;
@@ -35,11 +36,11 @@ import org.apache.kafka.common.Uuid;
 public record ClusterEntry(NodeResources resources) {
 
     /// Blocks until the node has a cluster, which is forever if the configured peers never respond.
-    public static MetadataQuorum enter(NodeResources resources) {
+    public static MetadataQuorum enter(NodeResources resources) throws BindFailure {
         return resources.lifecycle().onStop(new ClusterEntry(resources).startQuorum());
     }
 
-    private MetadataQuorum startQuorum() {
+    private MetadataQuorum startQuorum() throws BindFailure {
         MetadataDirectory directory = resources.directory();
         NodePeers peers = resources.peers();
         Lanes lanes = resources.lanes();
@@ -53,6 +54,7 @@ public record ClusterEntry(NodeResources resources) {
                 ? found
                 : fence.checkAtStart(
                         query -> StaleDiskCheck.check(found, directory, raft, addressChange.addresses(), query));
+        if (fence.foundClusterDown()) resources.clientPorts().bindEarly(peers.clock());
         peers.join(identity.internalClusterId(), _ -> Optional.empty());
         Lane timers = lanes.lane("raft timers", peers.clock());
         MetadataQuorum quorum = MetadataQuorum.start(

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,6 +32,8 @@ final class FenceWatch implements AutoCloseable {
     private final NodeResources resources;
     private final AddressBook addresses;
     private final RecoveryFence fence;
+    private volatile boolean askedVoters;
+    private volatile boolean foundController;
 
     FenceWatch(NodeResources resources, NodeIdentity identity, AddressBook addresses) {
         this.resources = resources;
@@ -49,15 +52,28 @@ final class FenceWatch implements AutoCloseable {
     NodeIdentity checkAtStart(Function<StaleDiskCheck.QuorumQuery, NodeIdentity> staleDiskCheck) {
         PeerQuorumQuery query = new PeerQuorumQuery(resources.peers().network());
         CompletableFuture<Void> configured = fence.askAll(configured());
-        NodeIdentity identity = staleDiskCheck.apply(voter -> fence.ask(voter)
-                .thenCompose(isOwn -> isOwn
-                        ? query.send(voter)
-                        : CompletableFuture.completedStage(new DescribeQuorumResponseData())));
+        NodeIdentity identity = staleDiskCheck.apply(voter -> ask(voter, query));
         configured.join();
         if (fence.superseded().isDone()) throw onSuperseded(fence.superseded().join());
         if (fence.rival().isPresent())
             throw new UnusableDataDirectory(rivalry(fence.rival().get()));
         return identity;
+    }
+
+    private CompletionStage<DescribeQuorumResponseData> ask(HostPort voter, PeerQuorumQuery query) {
+        askedVoters = true;
+        return fence.ask(voter)
+                .thenCompose(isOwn ->
+                        isOwn ? query.send(voter) : CompletableFuture.completedStage(new DescribeQuorumResponseData()))
+                .thenApply(response -> {
+                    if (StaleDiskCheck.isFromLeader(response)) foundController = true;
+                    return response;
+                });
+    }
+
+    /// Whether [#checkAtStart] asked other voters, and none of them was the controller.
+    boolean foundClusterDown() {
+        return askedVoters && !foundController;
     }
 
     /// From now on asks the nodes that are new or missing. Fails [NodeResources#fenced] when this node must stop.

@@ -56,7 +56,8 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         return build(
                 security.requestAuthorizer(),
                 security.readAuthorizer(),
-                node.resources().metrics().fetched(), new LibrdkafkaMetadataHandler(node.metadata(), metadataHandler(), leaderChecks()));
+                node.resources().metrics().fetched(),
+                new LibrdkafkaMetadataHandler(node.metadata(), metadataHandler(), leaderChecks()));
     }
 
     /// For nodes that act as clients. No ACL applies, and their fetches do not count as consumer traffic.

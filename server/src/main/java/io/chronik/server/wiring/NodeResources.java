@@ -8,6 +8,7 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.replication.WallClock;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.config.HostPort;
+import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.feature.Lifecycle;
 import io.chronik.server.feature.NodeContext;
@@ -18,7 +19,11 @@ import io.chronik.server.memory.NodeMemory;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.net.transport.EventLoops;
 import io.chronik.server.quorum.directory.MetadataDirectory;
+import io.chronik.server.startup.ClientPorts;
 import io.chronik.server.startup.StartChecks;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
@@ -37,6 +42,7 @@ public record NodeResources(
         LogStore store,
         WallClock clock,
         EventLoops loops,
+        ClientPorts clientPorts,
         NodePeers peers,
         HostPort internalAddress,
         CompletableFuture<Void> fenced) {
@@ -88,7 +94,23 @@ public record NodeResources(
                 .ifPresent(
                         address -> LOG.atInfo().addKeyValue("address", address).log("schema registry listening"));
         return new NodeResources(
-                node, memory, directory, store, new SystemClock(), loops, peers, internal, new CompletableFuture<>());
+                node,
+                memory,
+                directory,
+                store,
+                new SystemClock(),
+                loops,
+                clientPorts(node, loops),
+                peers,
+                internal,
+                new CompletableFuture<>());
+    }
+
+    private static ClientPorts clientPorts(ConfiguredNode node, EventLoops loops) {
+        Map<String, InetSocketAddress> addresses = new HashMap<>();
+        for (Listener listener : node.context().config().listeners().clients())
+            addresses.put(listener.name(), ListenerAddresses.toBind(listener.bind(), node.port(listener)));
+        return node.context().lifecycle().onStop(new ClientPorts(loops, addresses));
     }
 
     private static LogStore openStore(ConfiguredNode node) throws Exception {

@@ -125,7 +125,8 @@ public final class InMemoryMetadata implements MetadataService {
         return decision.reply();
     }
 
-    private void apply(Command command) {
+    /// Commits `command` without a request.
+    public void apply(Command command) {
         ClusterImage before = image;
         image = before.apply(command).at(before.appliedIndex() + 1);
         listeners.forEach(listener -> listener.onImage(ImageDelta.whole(before, image)));

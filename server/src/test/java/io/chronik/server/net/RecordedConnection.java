@@ -13,6 +13,7 @@ public final class RecordedConnection implements ClientConnection {
     private final InetSocketAddress local;
     private final List<Runnable> closeEvents = new ArrayList<>();
     private boolean closed;
+    private String softwareName = "test";
     private KafkaPrincipal principal = KafkaPrincipal.ANONYMOUS;
     private SecurityProtocol protocol = SecurityProtocol.PLAINTEXT;
 
@@ -29,6 +30,12 @@ public final class RecordedConnection implements ClientConnection {
     public RecordedConnection as(String user) {
         principal = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user);
         protocol = SecurityProtocol.SASL_SSL;
+        return this;
+    }
+
+    /// The name from the client's ApiVersions request.
+    public RecordedConnection ofSoftware(String name) {
+        softwareName = name;
         return this;
     }
 
@@ -75,7 +82,7 @@ public final class RecordedConnection implements ClientConnection {
 
     @Override
     public String softwareName() {
-        return "test";
+        return softwareName;
     }
 
     @Override

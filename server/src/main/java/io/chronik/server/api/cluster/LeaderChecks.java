@@ -76,7 +76,11 @@ final class LeaderChecks {
     }
 
     private long unfencedEpoch(int nodeId) {
-        return image.get().node(nodeId).filter(node -> !node.fenced()).map(NodeImage::epoch).orElse(FENCED);
+        return image.get()
+                .node(nodeId)
+                .filter(node -> !node.fenced())
+                .map(NodeImage::epoch)
+                .orElse(FENCED);
     }
 
     private static List<CompletableFuture<Void>> take(List<CompletableFuture<Void>> waiters) {

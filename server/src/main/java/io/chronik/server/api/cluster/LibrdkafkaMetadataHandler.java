@@ -64,7 +64,8 @@ public final class LibrdkafkaMetadataHandler implements ApiHandler {
         }
         int partitions =
                 topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
-        Executor responder = partitions > SlowRequestOffloader.FEW_PARTITIONS ? request::offLoop : environment.eventLoops;
+        Executor responder =
+                partitions > SlowRequestOffloader.FEW_PARTITIONS ? request::offLoop : environment.eventLoops;
         var _ = checks.settled(leaders).thenRunAsync(request.guarded(() -> withJustFenced.handle(request)), responder);
     }
 

@@ -43,7 +43,11 @@ public final class MetadataHandler implements ApiHandler {
         this(metadata, addresses, creation, node -> !node.fenced());
     }
 
-    private MetadataHandler(MetadataService metadata, AdvertisedAddress addresses, AutoTopicCreator creation, Predicate<NodeImage> listed) {
+    private MetadataHandler(
+            MetadataService metadata,
+            AdvertisedAddress addresses,
+            AutoTopicCreator creation,
+            Predicate<NodeImage> listed) {
         this.metadata = metadata;
         this.addresses = addresses;
         this.creation = creation;

@@ -11,12 +11,8 @@ import io.chronik.server.net.tls.TlsDetector;
 import io.chronik.server.net.tls.TlsHandshake;
 import io.chronik.server.net.tls.TlsHandshakeContext;
 import io.chronik.server.net.tls.TlsRejections;
-import io.chronik.server.net.transport.BindFailure;
-import io.chronik.server.net.transport.EventLoops;
-import io.netty.bootstrap.ServerBootstrap;
+import io.chronik.server.net.transport.BoundPort;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.stream.ChunkedWriteHandler;
@@ -38,41 +34,35 @@ public final class KafkaListener {
     /// The name of the last handler of a connection.
     private static final String REQUESTS = "requests";
 
-    private final Channel server;
+    private final BoundPort port;
 
-    private KafkaListener(Channel server) {
-        this.server = server;
+    private KafkaListener(BoundPort port) {
+        this.port = port;
     }
 
-    static KafkaListener bind(
+    static KafkaListener accept(
             String name,
-            InetSocketAddress address,
+            BoundPort port,
             ListenerSecurity security,
             RequestHandler handler,
-            EventLoops loops,
             NetworkResources shared,
             LongSupplier ids,
-            Function<EventLoop, EventLoopConnections> connectionsOf)
-            throws BindFailure {
+            Function<EventLoop, EventLoopConnections> connectionsOf) {
         int high = shared.settings().sendBufferHighBytes();
         TlsHandshakeContext handshakes = new TlsHandshakeContext(
                 security.encryption(),
                 new TlsRejections(name, shared.metrics()),
                 shared.settings().authenticationTimeoutMs());
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, new WriteBufferWaterMark(high / 4, high))
-                .childHandler(new ChannelInitializer<>() {
-                    @Override
-                    protected void initChannel(Channel channel) {
-                        open(channel, name, security, handshakes, handler, shared, ids.getAsLong(), connectionsOf);
-                    }
-                });
-        Channel server = loops.bind(bootstrap, name, address);
+        WriteBufferWaterMark waterMark = new WriteBufferWaterMark(high / 4, high);
+        port.accept(channel -> {
+            channel.config().setWriteBufferWaterMark(waterMark);
+            open(channel, name, security, handshakes, handler, shared, ids.getAsLong(), connectionsOf);
+        });
         LOG.atInfo()
                 .addKeyValue("listener", name)
-                .addKeyValue("address", server.localAddress())
+                .addKeyValue("address", port.address())
                 .log("listening");
-        return new KafkaListener(server);
+        return new KafkaListener(port);
     }
 
     private static void open(
@@ -169,11 +159,12 @@ public final class KafkaListener {
 
     /// The bound address, with the actual port if port 0 was requested.
     public InetSocketAddress address() {
-        return (InetSocketAddress) server.localAddress();
+        return port.address();
     }
 
     /// Stops accepting connections. Open connections stay open.
     void stopAccepting() {
-        server.close().awaitUninterruptibly();
+        port.close();
+        port.awaitClosed();
     }
 }

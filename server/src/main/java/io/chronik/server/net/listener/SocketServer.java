@@ -4,6 +4,7 @@ import io.chronik.server.net.NetworkMeter;
 import io.chronik.server.net.NetworkSettings;
 import io.chronik.server.net.RequestHandler;
 import io.chronik.server.net.transport.BindFailure;
+import io.chronik.server.net.transport.BoundPort;
 import io.chronik.server.net.transport.EventLoops;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
@@ -38,8 +39,13 @@ public final class SocketServer {
     public KafkaListener listen(
             String name, InetSocketAddress address, ListenerSecurity security, RequestHandler handler)
             throws BindFailure {
-        KafkaListener listener = KafkaListener.bind(
-                name, address, security, handler, loops, shared, lastId::incrementAndGet, this::connectionsOf);
+        return listen(name, BoundPort.bind(loops, name, address), security, handler);
+    }
+
+    /// Starts to accept the connections of `port`, and closes it when this server closes.
+    public KafkaListener listen(String name, BoundPort port, ListenerSecurity security, RequestHandler handler) {
+        KafkaListener listener = KafkaListener.accept(
+                name, port, security, handler, shared, lastId::incrementAndGet, this::connectionsOf);
         listeners.add(listener);
         return listener;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,12 +72,21 @@ public final class StaleDiskCheck {
         return asked.stream().mapToLong(CompletableFuture::join).max().orElse(-1);
     }
 
-    /// This directory's log end offset in a leader's response, or -1 for any other response.
-    static long known(DescribeQuorumResponseData response, NodeIdentity identity) {
-        if (response.errorCode() != 0) return -1;
+    /// Whether the leader of the metadata quorum sent this response.
+    public static boolean isFromLeader(DescribeQuorumResponseData response) {
+        return ofLeader(response).findAny().isPresent();
+    }
+
+    private static Stream<DescribeQuorumResponseData.PartitionData> ofLeader(DescribeQuorumResponseData response) {
+        if (response.errorCode() != 0) return Stream.empty();
         return response.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .filter(partition -> partition.errorCode() == 0)
+                .filter(partition -> partition.errorCode() == 0);
+    }
+
+    /// This directory's log end offset in a leader's response, or -1 for any other response.
+    static long known(DescribeQuorumResponseData response, NodeIdentity identity) {
+        return ofLeader(response)
                 .flatMap(partition -> partition.currentVoters().stream())
                 .filter(voter -> voter.replicaId() == identity.nodeId()
                         && voter.replicaDirectoryId().equals(identity.directoryId()))
