@@ -18,6 +18,7 @@ import io.chronik.server.quota.MutationQuotas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +76,8 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private Role role = new Role.Starting(new ArrayList<>());
     /// The last known controller.
     private int lastController = NO_LEADER;
+    /// When this node lost its connection to [#lastController], if it has.
+    private OptionalLong controllerLostMs = OptionalLong.empty();
     private volatile NodeProbe probe = NodeProbe.NONE;
     private volatile int controllerId = NO_LEADER;
 
@@ -227,6 +230,13 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     }
 
     @Override
+    public void onLeaderDisconnected(int leaderId) {
+        lane.execute(() -> {
+            if (leaderId == lastController) controllerLostMs = OptionalLong.of(lane.nowMs());
+        });
+    }
+
+    @Override
     public void onLeader(int leaderId, int epoch) {
         ClusterImage committed = image.current();
         lane.execute(() -> {
@@ -247,7 +257,10 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         controllerId = leaderId;
         if (leaderId == identity.nodeId()) lead(epoch, committed);
         else role = new Role.Following();
-        if (leaderId != NO_LEADER) lastController = leaderId;
+        if (leaderId != NO_LEADER) {
+            lastController = leaderId;
+            controllerLostMs = OptionalLong.empty();
+        }
         if (before instanceof Role.Starting(List<Runnable> waiting)) waiting.forEach(Runnable::run);
     }
 
@@ -262,7 +275,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
                 lane, term, nodes.liveness(), settings, catalog, timeouts.balanceMs(), voters, balancer);
         role = new Role.Leading(
                 epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, tasks);
-        nodes.begin(lastController, timeouts.fetchTimeoutMs(), probe);
+        nodes.begin(lastController, timeouts.fetchTimeoutMs(), controllerLostMs, probe);
         tasks.begin();
     }
 

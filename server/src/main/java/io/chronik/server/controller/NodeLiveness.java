@@ -101,15 +101,16 @@ public final class NodeLiveness {
         close(session, nowMs);
     }
 
-    /// The node's port refuses connections. This counts only if it has sent no heartbeat since the takeover.
-    public void onRefused(int node, long epoch, long nowMs) {
+    /// The node's port refuses connections, and it has been disconnected since `sinceMs`. This counts only if it has
+    /// sent no heartbeat since the takeover.
+    public void onRefused(int node, long epoch, long sinceMs) {
         Session session = of(node, epoch);
-        if (session != null && session.connection == NO_CONNECTION) close(session, nowMs);
+        if (session != null && session.connection == NO_CONNECTION) close(session, sinceMs);
     }
 
-    private void close(Session session, long nowMs) {
+    private void close(Session session, long sinceMs) {
         session.closed = true;
-        session.deadlineMs = Math.min(session.deadlineMs, nowMs + times.graceMs());
+        session.deadlineMs = Math.min(session.deadlineMs, sinceMs + times.graceMs());
     }
 
     /// Returns each expired registration once. Called at [#nextDueMs] or later.

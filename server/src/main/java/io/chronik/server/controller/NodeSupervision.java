@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.kafka.common.message.BrokerHeartbeatRequestData;
@@ -65,14 +66,16 @@ final class NodeSupervision {
         this.liveness = new NodeLiveness(times.liveness(), lane.nowMs());
     }
 
-    /// `formerController` was silent for `silentMs`.
-    void begin(int formerController, long silentMs, NodeProbe probe) {
+    /// `formerController` was silent for `silentMs`. If its port refuses connections, its grace period began at
+    /// `disconnectedAtMs`, so that it runs during the election.
+    void begin(int formerController, long silentMs, OptionalLong disconnectedAtMs, NodeProbe probe) {
         ClusterImage image = decisions.committed();
         liveness.onTakeOver(image.nodes().values(), formerController, silentMs, image.appliedIndex(), lane.nowMs());
         propose(newest -> lifecycle(newest).overdue());
         for (NodeImage node : image.nodes().values()) {
             if (node.id() != self && !node.fenced()) {
-                probe.probe(node.id(), () -> lane.execute(() -> onRefused(node.id(), node.epoch())));
+                OptionalLong sinceMs = node.id() == formerController ? disconnectedAtMs : OptionalLong.empty();
+                probe.probe(node.id(), () -> lane.execute(() -> onRefused(node, sinceMs)));
             }
         }
         checkDeadlines();
@@ -212,9 +215,9 @@ final class NodeSupervision {
         scheduleCheck();
     }
 
-    private void onRefused(int node, long epoch) {
+    private void onRefused(NodeImage node, OptionalLong sinceMs) {
         if (ended) return;
-        liveness.onRefused(node, epoch, lane.nowMs());
+        liveness.onRefused(node.id(), node.epoch(), sinceMs.orElse(lane.nowMs()));
         scheduleCheck();
     }
 

@@ -1,4 +1,5 @@
-/// The checks that run before a node opens anything, and the reason that it reports while it is not ready.
+/// The checks that run before a node opens anything, the reason that it reports while it is not ready, and the
+/// binding of its client ports.
 ///
 /// Start reading at [StartChecks][io.chronik.server.startup.StartChecks].
 @NullMarked

@@ -338,6 +338,43 @@ class ControllerServiceTest {
     }
 
     @Test
+    void theGracePeriodOfADeadControllerRunsDuringTheElection() {
+        // Given: both other ports refuse connections, and the election has taken 80 of the 100 ms.
+        threeNodesWithTopic();
+        runElected(3);
+        controller.probeNodesWith((_, refused) -> refused.run());
+        controller.onLeaderDisconnected(3);
+        time.advance(80);
+
+        // When
+        runElected(1);
+
+        // Then
+        time.advance(19);
+        assertThat(state(3)).isEqualTo(NodeImage.State.ACTIVE);
+        time.advance(10);
+        assertThat(state(3)).isEqualTo(NodeImage.State.FENCED);
+        assertThat(state(2)).isEqualTo(NodeImage.State.ACTIVE);
+    }
+
+    @Test
+    void aFormerControllerThatStillListensIsNotFencedForAClosedConnection() {
+        // Given
+        threeNodesWithTopic();
+        runElected(3);
+        controller.probeNodesWith((_, _) -> {});
+        controller.onLeaderDisconnected(3);
+        time.advance(200);
+
+        // When
+        runElected(1);
+        runWithout(3, 500);
+
+        // Then
+        assertThat(state(3)).isEqualTo(NodeImage.State.ACTIVE);
+    }
+
+    @Test
     void aNewControllerMakesTheElectionsThatTheOneBeforeOwed() {
         // Given: a fenced node that still leads, as half of what the former controller proposed would leave it.
         threeNodesWithTopic();

@@ -73,6 +73,9 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         /// A new epoch has begun, or the leader of the current one has become known. If this node is the
         /// leader, everything committed earlier has been applied. `leaderId` is -1 while there is no leader.
         void onLeader(int leaderId, int epoch);
+
+        /// The connection to the leader has closed or was refused, so an election begins. Called on an event loop.
+        default void onLeaderDisconnected(int leaderId) {}
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
@@ -110,6 +113,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private @Nullable RuntimeException listenerFailure;
     private volatile Leader leader = new Leader(Leader.NONE, 0);
     private volatile Leader lastGone = leader;
+    private volatile Events observer = (_, _) -> {};
 
     /// Recovers the log, or throws. [start][#start] joins the quorum.
     public RaftHost(
@@ -164,6 +168,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
 
     public void start(Events events) {
         remembered = directory.wasVoter();
+        observer = events;
         client.register(new CommitListener(events));
         transport.watch(this);
         thread.start();
@@ -233,6 +238,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 image.current().nodes().keySet().stream().filter(this::isVoter).toList();
         List<Integer> candidates = electionOrder.next(gone, identity.nodeId(), voters, time.milliseconds());
         if (candidates.isEmpty()) return;
+        observer.onLeaderDisconnected(gone.nodeId());
         // Without a majority, this repeats with each attempt to reach the leader.
         var line = gone.equals(lastGone) ? LOG.atDebug() : LOG.atInfo();
         lastGone = gone;
