@@ -3,6 +3,7 @@
 /// `server.controller`.
 ///
 /// Start reading at [MetadataHandler], or at [ControllerHandlers] for requests that change metadata.
+/// [LibrdkafkaMetadataHandler] adapts Metadata to the way in which librdkafka fails over.
 @NullMarked
 package io.chronik.server.api.cluster;
 

@@ -95,6 +95,21 @@ class OlderDiskTest {
     }
 
     @Test
+    void aFollowersResponseDoesNotCountAsFindingTheLeader() {
+        try (RaftCluster cluster = RaftCluster.of(root, 3)) {
+            cluster.awaitEqualDigests();
+
+            await().atMost(SOON)
+                    .until(() -> cluster.members().stream()
+                                    .map(member -> ask(cluster, RaftCluster.address(member.id))
+                                            .join())
+                                    .filter(StaleDiskCheck::isFromLeader)
+                                    .count()
+                            == 1);
+        }
+    }
+
+    @Test
     void theLogKnowsItsEndAndTheOtherVoters() {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             // Given
