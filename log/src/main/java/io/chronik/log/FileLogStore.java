@@ -11,11 +11,11 @@ import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.TailLimits;
+import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.sync.AdaptiveSync;
@@ -92,20 +92,14 @@ public final class FileLogStore implements LogStore {
         this.highWatermarks = HighWatermarks.open(disk, dataDir);
         AtomicReference<Throwable> failure = new AtomicReference<>();
         CommitJournal journal = new CommitJournal(
-                disk,
-                dataDir,
-                options.journalHalfBytes(),
-                threads.background("log-journal"),
-                sessionIds,
-                failure,
-                listener::onSyncFailed);
+                disk, dataDir, options, threads.background("log-journal"), sessionIds, failure, listener::onSyncFailed);
         boolean foundDurable = startedClean || recoverFiles(journal);
         DiskSpace space = DiskSpace.of(disk, dataDir);
-        DirectTails tails = new DirectTails(
+        Tails tails = new Tails(
                 disk,
                 dataDir,
                 space,
-                TailLimits.of(options.tailBytes()),
+                TailLimits.of(options),
                 threads.background("log-tails"),
                 failure,
                 listener::onSyncFailed);
@@ -362,6 +356,16 @@ public final class FileLogStore implements LogStore {
         } catch (IOException e) {
             throw LogFailure.of("usage of " + dataDir, e);
         }
+    }
+
+    @Override
+    public Tails.Usage tailUsage() {
+        return services.tails().usage();
+    }
+
+    @Override
+    public void useNewestFormats() {
+        services.journal().useSectors();
     }
 
     int openFileCount() {

@@ -2,9 +2,11 @@ package io.chronik.log;
 
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.file.SegmentFile;
-import io.chronik.log.file.UnreadPages;
+import io.chronik.log.file.Tail;
+import io.chronik.log.file.Tails;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.DamagedRanges;
 import io.chronik.log.segment.RollPolicy;
@@ -28,7 +30,6 @@ final class LogSegments {
     private final SegmentIndexes indexes;
     private final FailedAppends failedAppends;
     private final UnsyncedFiles unsynced = new UnsyncedFiles();
-    private final PageCachePolicy caching;
     private final Runnable onRolled;
 
     /// Sorted by base offset. Immutable, so readers can share it; replaced on every change.
@@ -48,7 +49,6 @@ final class LogSegments {
         this.context = context;
         this.indexes = context.indexes();
         this.failedAppends = new FailedAppends(context);
-        this.caching = new PageCachePolicy(context);
         this.all = found;
         this.rolled = rolled;
         this.sealedBytes = sizeOfSealed();
@@ -86,10 +86,6 @@ final class LogSegments {
                 : new LogState.Tail(last.sizeBytes(), last.maxTimestamp(), last.maxTimestampOffset(), sealedBytes);
     }
 
-    UnreadPages unread() {
-        return caching.unread();
-    }
-
     long layout() {
         return layout;
     }
@@ -112,6 +108,7 @@ final class LogSegments {
             failedAppends.removeRest(last());
             Segment segment = segmentFor(batches, endOffset, settings, nowMs);
             unsynced.add(segment);
+            if (segment.file().tail() == null) beginTail(segment, settings);
             write(batches, segment);
             failedAppends.onWritten(batches);
             return segment;
@@ -131,11 +128,18 @@ final class LogSegments {
         return add(endOffset, nowMs);
     }
 
+    /// Without an fsync, an acknowledgement promises that the records are in the page cache.
+    private void beginTail(Segment last, LogSettings settings) {
+        Tails tails = context.services().tails();
+        boolean mayWriteLate = settings.durability() == Durability.FSYNC
+                && settings.segment().bytes() >= tails.limits().minSegmentBytes();
+        tails.begin(last.file(), last.sizeBytes(), mayWriteLate);
+    }
+
     private void write(ByteBuffer batches, Segment last) throws IOException {
         DiskFile file = last.file().acquire();
         try {
             file.write(batches.duplicate(), last.sizeBytes());
-            last.file().onWritten(batches, last.sizeBytes());
         } catch (IOException e) {
             failedAppends.onWriteFailed(last, e);
             throw e;
@@ -195,15 +199,14 @@ final class LogSegments {
         });
     }
 
-    /// Releases the files that are now durable, and their cached pages if nobody reads them.
-    void onSynced(LogSyncTask done, LogSettings settings, long nowMs) {
+    /// Releases the files that are now durable, and lets the tail write what only the commit journal has.
+    void onSynced(LogSyncTask done) {
         unsynced.onSynced(done.endOffset());
-        if (!done.segments().isEmpty())
-            done.segments().getLast().file().onDurable(done.end().position());
-        caching.onSynced(done, settings, nowMs);
+        Tail tail = done.tail();
+        if (tail != null) tail.onDurable(done.end().position());
     }
 
-    /// Ends direct I/O on the last segment, so that its file has exactly its batches.
+    /// Ends the tail of the last segment, so that its file has exactly its batches.
     void endTail() {
         Segment last = last();
         if (last != null) context.services().tails().end(last.file());

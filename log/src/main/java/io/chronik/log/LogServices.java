@@ -6,8 +6,8 @@ import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.FsyncFailure;
-import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
+import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.sync.CommitJournal;
 import java.util.concurrent.Executor;
@@ -35,7 +35,7 @@ record LogServices(
         LogStoreOptions options,
         boolean foundDurable,
         CommitJournal journal,
-        DirectTails tails,
+        Tails tails,
         AtomicReference<Throwable> failure,
         Consumer<Throwable> onSyncFailed) {
     /// Reports an fsync that failed outside a group commit. Nobody else would report it: the caller only sees a

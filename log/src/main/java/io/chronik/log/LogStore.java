@@ -2,6 +2,7 @@ package io.chronik.log;
 
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.file.StoredPartition;
+import io.chronik.log.file.Tails;
 import io.chronik.log.sync.DiskSyncer;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
@@ -59,6 +60,12 @@ public interface LogStore extends AutoCloseable {
 
     /// Bytes used by all logs, and free and total bytes of the file system.
     Usage usage();
+
+    /// The memory that the newest records of the logs take.
+    Tails.Usage tailUsage();
+
+    /// Allows formats that earlier releases cannot read. Call it once the cluster can no longer be rolled back.
+    void useNewestFormats();
 
     /// Call after all logs are closed. Writes the clean-shutdown marker and unlocks the directory.
     @Override

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.file.Tail;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.sync.DurableMark;
@@ -7,9 +8,10 @@ import io.chronik.log.sync.JournalPart;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The data that one log had written but not synced when the task was taken. `segments` contain it, and `end` is
 /// where the log ended. The generation in `end` reveals a truncation since then, after which the same offsets may
@@ -24,19 +26,26 @@ record LogSyncTask(
         implements SyncTask {
     /// A task for everything in `state` from `syncedEndOffset` on.
     static LogSyncTask of(LogContext context, LogState state, long syncedEndOffset, DurableMark mark) {
-        List<Segment> dirty = new ArrayList<>(2);
-        for (int i = state.indexOf(syncedEndOffset);
-                i < state.segments().size() && syncedEndOffset < state.endOffset();
-                i++) {
-            if (state.endPosition(i) > 0) dirty.add(state.segments().get(i));
-        }
+        List<Segment> dirty = syncedEndOffset < state.endOffset() ? from(syncedEndOffset, state) : List.of();
         long bytes = Math.max(0, state.writtenBytes() - mark.reached().writtenBytes());
         return new LogSyncTask(dirty, context, mark, state.reached(), state.endOffset(), bytes);
     }
 
+    /// The segments that hold `offset` and everything after it.
+    private static List<Segment> from(long offset, LogState state) {
+        List<Segment> all = state.segments();
+        if (all.isEmpty()) return all;
+        int last = all.size() - 1;
+        if (all.get(last).baseOffset() <= offset && state.endPosition(last) > 0) return List.of(all.get(last));
+        return IntStream.rangeClosed(state.indexOf(offset), last)
+                .filter(i -> state.endPosition(i) > 0)
+                .mapToObj(all::get)
+                .toList();
+    }
+
     @Override
-    public boolean isDirect() {
-        return !segments.isEmpty() && segments.getLast().file().isWrittenDirectly();
+    public @Nullable Tail tail() {
+        return segments.isEmpty() ? null : segments.getLast().file().tail();
     }
 
     @Override
@@ -60,7 +69,6 @@ record LogSyncTask(
     @Override
     public void beforeFileSystemSync() throws IOException {
         checkNoFailure();
-        if (!segments.isEmpty()) segments.getLast().file().writeOutTo(end.position());
         if (hasNewNames()) context.directory().complete();
     }
 
@@ -72,9 +80,7 @@ record LogSyncTask(
 
     private void onFilesSynced() {
         for (Segment segment : segments) segment.onNameDurable();
-        if (segments.isEmpty()) return;
-        segments.getLast().onFileSynced(end.position());
-        mark.advance(end);
+        if (!segments.isEmpty()) mark.advance(end);
     }
 
     @Override

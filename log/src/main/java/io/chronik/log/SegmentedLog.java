@@ -25,7 +25,6 @@ import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.read.LogState;
-import io.chronik.log.read.LogView;
 import io.chronik.log.recovery.LogRecovery.Recovered;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.IndexMemory;
@@ -37,6 +36,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -71,6 +71,7 @@ final class SegmentedLog implements PartitionLog {
     private final CompactionDriver compaction;
     private final Consumer<PartitionLog> onClosed;
     private final LogExtent extent;
+    private final Supplier<LogState> latest;
     private LogSettings settings;
     private boolean mirror;
     private long writtenBytes;
@@ -101,6 +102,7 @@ final class SegmentedLog implements PartitionLog {
                 recovered.recoveryPoint());
         this.compaction =
                 new CompactionDriver(context, segments, synced, checkpoints, this::publish, recovered.cleanEndOffset());
+        this.latest = this::view;
         this.view = state();
     }
 
@@ -110,7 +112,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public LogView view() {
+    public LogState view() {
         return view;
     }
 
@@ -131,10 +133,9 @@ final class SegmentedLog implements PartitionLog {
 
     private LogState state() {
         return new LogState(
-                () -> view,
+                latest,
                 context.files(),
                 producers,
-                segments.unread(),
                 segments.all(),
                 segments.tail(),
                 extent.start(),
@@ -312,7 +313,7 @@ final class SegmentedLog implements PartitionLog {
     public void onSynced(SyncTask task) {
         LogSyncTask done = (LogSyncTask) task;
         if (!synced.onSynced(done)) return;
-        segments.onSynced(done, settings, lastAppendMs);
+        segments.onSynced(done);
         publish();
         checkpoints.onDurable(done.endOffset());
         if (checkpoints.isDue(writtenBytes, lastAppendMs)) requestCheckpoint();
@@ -333,7 +334,7 @@ final class SegmentedLog implements PartitionLog {
     public void configure(LogSettings changed) {
         boolean stricter = settings.durability() == Durability.PAGE_CACHE && changed.durability() == Durability.FSYNC;
         if (stricter) onSynced(synced.syncNow(view));
-        if (changed.durability() == Durability.PAGE_CACHE) segments.endTail();
+        if (changed.durability() != settings.durability()) segments.endTail();
         settings = changed;
         context.indexes().configure(changed.segment().indexIntervalBytes());
         publish();

@@ -8,9 +8,9 @@ import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.sync.CommitJournal;
 import java.io.IOException;
@@ -46,8 +46,9 @@ public final class SingleLog {
                     background,
                     options,
                     false,
-                    noJournal(disk, directory, background, failure),
-                    DirectTails.none(disk, directory, background),
+                    new CommitJournal(
+                            disk, directory, options.withJournalHalfBytes(0), background, () -> 0, failure, _ -> {}),
+                    Tails.none(disk, directory, background),
                     failure,
                     cause -> failure.compareAndSet(null, cause));
             PartitionDirectory own = new PartitionDirectory(disk, services.partitions(), directory, id);
@@ -55,10 +56,5 @@ public final class SingleLog {
         } catch (IOException e) {
             throw LogFailure.of("opening the log in " + directory, e);
         }
-    }
-
-    private static CommitJournal noJournal(
-            Disk disk, Path directory, BackgroundExecutor background, AtomicReference<Throwable> failure) {
-        return new CommitJournal(disk, directory, 0, background, () -> 0, failure, cause -> {});
     }
 }

@@ -4,44 +4,35 @@ import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /// Keeps the files of one log open while they have unsynced data, because closing one could hide a write error from
 /// the coming fsync. Owned by the log's lane.
 final class UnsyncedFiles {
     /// Sorted by base offset. Each file is acquired once.
-    private List<Segment> segments = List.of();
+    private final List<Segment> segments = new ArrayList<>(1);
 
     /// Call before writing to `segment`, the active segment.
     void add(Segment segment) throws IOException {
         if (!segments.isEmpty() && segments.getLast() == segment) return;
         segment.file().acquire();
-        List<Segment> more = new ArrayList<>(segments);
-        more.add(segment);
-        segments = List.copyOf(more);
+        segments.addLast(segment);
     }
 
     /// Everything below `endOffset` is durable.
     void onSynced(long endOffset) {
-        release(segment -> segment.nextOffset() <= endOffset);
+        while (!segments.isEmpty() && segments.getFirst().nextOffset() <= endOffset) {
+            segments.removeFirst().file().release();
+        }
     }
 
     /// Releases the segments that are not in `remaining`.
     void keepOnly(List<Segment> remaining) {
-        release(segment -> !remaining.contains(segment));
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            if (!remaining.contains(segments.get(i))) segments.remove(i).file().release();
+        }
     }
 
     void releaseAll() {
-        release(_ -> true);
-    }
-
-    private void release(Predicate<Segment> done) {
-        if (segments.isEmpty()) return;
-        List<Segment> kept = new ArrayList<>(segments.size());
-        for (Segment segment : segments) {
-            if (done.test(segment)) segment.file().release();
-            else kept.add(segment);
-        }
-        segments = List.copyOf(kept);
+        keepOnly(List.of());
     }
 }

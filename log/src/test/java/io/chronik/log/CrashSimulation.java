@@ -3,6 +3,7 @@ package io.chronik.log;
 import io.chronik.log.SimulatedLog.Asked;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailLimits;
@@ -116,20 +117,29 @@ final class CrashSimulation {
                         d.quarantineMs(),
                         d.idleFileMs(),
                         journalHalfBytes,
-                        0));
+                        TailOptions.NONE));
         this.togetherPercent = random.nextInt(3) * 30;
         this.journaledPercent = random.nextInt(4) * 30;
         this.calmPercent = random.nextInt(3) * 49;
         disk.createDirectories(DATA.resolve("partitions"));
     }
 
-    /// A third of the seeds has no direct tails; of the others some have too little memory for all logs.
+    /// A fourth of the seeds has no tails. Of the others, some have too little memory for all logs, and some have no
+    /// direct I/O.
     private TailLimits tailLimits() {
-        if (seed % 3 == 2) return TailLimits.of(0);
+        if (seed % 4 == 3) return TailLimits.NONE;
         int block = SimulatedDirectWrites.SECTOR_BYTES;
-        int chunks = 4 + random.nextInt(40);
-        int aheadBytes = block * (1 + random.nextInt(16));
-        return new TailLimits(block, 2 * block, chunks, aheadBytes, 1 + random.nextInt(800), 0, random.nextInt(200));
+        int piece = block << random.nextInt(3);
+        return new TailLimits(
+                piece * (4 + random.nextInt(40)),
+                1 + random.nextInt(2 * MAX_LOGS),
+                random.nextInt(8) > 0,
+                block,
+                piece,
+                block << random.nextInt(5),
+                1 + random.nextInt(4),
+                0,
+                0);
     }
 
     static void run(long seed) {
@@ -189,7 +199,8 @@ final class CrashSimulation {
     private void sweepSometimes() {
         for (int i = random.nextInt(4); i > 1; i--) logs.openFiles().sweep();
         if (random.nextInt(4) == 0) journalThread.runPending();
-        if (random.nextInt(20) == 0) logs.runTailWork();
+        if (random.nextInt(10) == 0) logs.runTailWork();
+        if (random.nextInt(30) == 0 && seed % 2 == 0) logs.journal().useSectors();
         if (random.nextInt(100) == 0) {
             journalThread.runPending();
             journalThread.runDelayed();

@@ -5,7 +5,6 @@ import io.chronik.log.disk.Disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +22,6 @@ final class SimulatedDirectWrites implements DirectWrites {
     SimulatedDirectWrites(SimulatedDisk disk, SimulatedDisk.Faults faults) {
         this.disk = disk;
         this.faults = faults;
-    }
-
-    @Override
-    public ByteBuffer allocate(int bytes) {
-
-        byte[] content = new byte[bytes];
-        Arrays.fill(content, (byte) 0x5a);
-        return ByteBuffer.wrap(content);
     }
 
     @Override

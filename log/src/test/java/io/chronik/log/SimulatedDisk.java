@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Faults are asked for by [#faults]. One thread at a time, and deterministic.
 public final class SimulatedDisk implements Disk {
-    private static final int PAGE_BYTES = 4096;
-    private static final int SECTOR_BYTES = 512;
-
     private final TreeMap<Path, Node> names = new TreeMap<>();
     private final TreeMap<Path, Node> durableNames = new TreeMap<>();
     private final List<NameChange> nameChanges = new ArrayList<>();
@@ -381,6 +378,28 @@ public final class SimulatedDisk implements Disk {
         return new SimulatedDirectWrites(this, (operation, path) -> faults.before(operation, path));
     }
 
+    /// Holds garbage at first and after a release, so that a use of undefined content shows.
+    @Override
+    public Memory memory(Path directory, int bytes) {
+        byte[] content = new byte[bytes];
+        Memory memory = new Memory() {
+            @Override
+            public ByteBuffer bytes() {
+                return ByteBuffer.wrap(content);
+            }
+
+            @Override
+            public void makeResident(int from, int to) {}
+
+            @Override
+            public void release() {
+                Arrays.fill(content, (byte) 0x5a);
+            }
+        };
+        memory.release();
+        return memory;
+    }
+
     /// What was dropped, `name from-to`, in order. Bytes that are not durable yet may not be.
     public final List<String> droppedParts = new ArrayList<>();
 
@@ -463,6 +482,11 @@ public final class SimulatedDisk implements Disk {
         @Override
         public Path path() {
             return path;
+        }
+
+        @Override
+        public int alignmentBytes() {
+            return SECTOR_BYTES;
         }
 
         @Override

@@ -7,10 +7,10 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
+import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
@@ -66,7 +66,7 @@ public final class SimulatedLogs {
         this.journal = new CommitJournal(
                 disk,
                 dataDir,
-                options.journalHalfBytes(),
+                options,
                 // Files are synced at once, as nobody could run that while a log waits for it.
                 new AtOnce(background::after),
                 sessionIds,
@@ -86,7 +86,7 @@ public final class SimulatedLogs {
                 options,
                 true,
                 journal,
-                DirectTails.none(disk, dataDir, new AtOnce()),
+                Tails.none(disk, dataDir, new AtOnce()),
                 failure,
                 this::onSyncFailed);
         this.highWatermarks = HighWatermarks.open(disk, dataDir);
@@ -126,6 +126,14 @@ public final class SimulatedLogs {
         } else {
             for (SyncTask task : others) task.sync();
         }
+    }
+
+    public Tails.Usage tailUsage() {
+        return services.tails().usage();
+    }
+
+    public void useNewestFormats() {
+        journal.useSectors();
     }
 
     public ClosedPartitions closed() {

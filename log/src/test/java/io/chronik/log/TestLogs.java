@@ -9,10 +9,10 @@ import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
-import io.chronik.log.file.DirectTails;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailLimits;
+import io.chronik.log.file.Tails;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.IndexCache;
@@ -24,6 +24,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -39,8 +41,8 @@ public final class TestLogs {
     public final List<Throwable> syncFailures = new ArrayList<>();
     private boolean foundDurable;
     private long sessions;
-    private TailLimits tailLimits = TailLimits.of(0);
-    private final List<Runnable> tailWork = new ArrayList<>();
+    private TailLimits tailLimits = TailLimits.NONE;
+    private final Queue<Runnable> tailWork = new ConcurrentLinkedQueue<>();
     private LogServices services;
 
     /// Where the commit journal has its files synced: at once, unless a test wants to choose.
@@ -55,7 +57,6 @@ public final class TestLogs {
     private LogServices services(LogStoreOptions options) {
         DiskSpace room = room();
         tailWork.clear();
-        AtOnce whenAsked = new AtOnce((_, task) -> tailWork.add(task));
         return new LogServices(
                 disk,
                 room,
@@ -67,16 +68,25 @@ public final class TestLogs {
                 options,
                 foundDurable,
                 new CommitJournal(
-                        disk,
-                        dataDir,
-                        options.journalHalfBytes(),
-                        journalBackground,
-                        () -> ++sessions,
-                        failure,
-                        syncFailures::add),
-                new DirectTails(disk, dataDir, room, tailLimits, whenAsked, failure, syncFailures::add),
+                        disk, dataDir, options, journalBackground, () -> ++sessions, failure, syncFailures::add),
+                new Tails(disk, dataDir, room, tailLimits, new WhenAsked(), failure, syncFailures::add),
                 failure,
                 syncFailures::add);
+    }
+
+    private final class WhenAsked implements BackgroundExecutor {
+        @Override
+        public void execute(Runnable task) {
+            tailWork.add(task);
+        }
+
+        @Override
+        public void after(long delayMs, Runnable task) {
+            tailWork.add(task);
+        }
+
+        @Override
+        public void close() {}
     }
 
     private DiskSpace room() {
@@ -109,7 +119,7 @@ public final class TestLogs {
                 d.quarantineMs(),
                 idleFileMs,
                 d.journalHalfBytes(),
-                d.tailBytes());
+                d.tails());
     }
 
     public TestLogs with(LogStoreOptions options) {
@@ -128,11 +138,9 @@ public final class TestLogs {
         return this;
     }
 
-    /// What direct tails have asked to be done later: a sweep, and writing out.
+    /// Runs what the tails have asked for: allocating their memory, a sweep, and writing.
     public void runTailWork() {
-        List<Runnable> due = List.copyOf(tailWork);
-        tailWork.clear();
-        due.forEach(Runnable::run);
+        for (int left = tailWork.size(); left > 0; left--) tailWork.remove().run();
     }
 
     /// Whether what the last process left is made durable with one call before logs are opened.
@@ -148,7 +156,7 @@ public final class TestLogs {
         return services.closedLogs();
     }
 
-    public DirectTails tails() {
+    public Tails tails() {
         return services.tails();
     }
 

@@ -5,6 +5,7 @@ import io.chronik.log.LogStore;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.TailOptions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -177,7 +178,7 @@ public final class SimulatedNode {
     LogStore offlineStore() {
         LogStoreOptions options = LOG_DEFAULTS
                 .withJournalHalfBytes(cluster.faults().journal() ? 256 << 10 : 0)
-                .withTails(false);
+                .withTails(TailOptions.NONE);
         SimulatedProcess command = new SimulatedProcess(new VirtualTime(), chance, () -> {});
         SimulatedLogs.Background never = new SimulatedLogs.Background() {
             @Override
@@ -338,7 +339,7 @@ public final class SimulatedNode {
                     1_000_000,
                     500,
                     cluster.faults().journal() ? 256 << 10 : 0,
-                    0);
+                    TailOptions.NONE);
         }
 
         /// By how much its timeouts are extended.

@@ -6,6 +6,7 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.file.StoredPartition;
+import io.chronik.log.file.Tails;
 import io.chronik.log.sync.DiskSyncer;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
@@ -96,6 +97,16 @@ final class SimulatedStore implements LogStore {
     @Override
     public Uuid directoryId() {
         return directoryId;
+    }
+
+    @Override
+    public Tails.Usage tailUsage() {
+        return logs.tailUsage();
+    }
+
+    @Override
+    public void useNewestFormats() {
+        logs.useNewestFormats();
     }
 
     @Override

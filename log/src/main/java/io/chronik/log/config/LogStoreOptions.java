@@ -12,7 +12,7 @@ package io.chronik.log.config;
 /// @param quarantineMs how long a quarantined partition is kept
 /// @param idleFileMs an unused segment file is closed after at most twice this time
 /// @param journalHalfBytes the size of each half of the commit journal; 0 disables it
-/// @param tailBytes the memory for direct I/O; 0 disables it
+/// @param tails how the newest records of the logs are kept in memory
 public record LogStoreOptions(
         int maxOpenFiles,
         long indexCacheBytes,
@@ -24,10 +24,9 @@ public record LogStoreOptions(
         long quarantineMs,
         long idleFileMs,
         int journalHalfBytes,
-        int tailBytes) {
+        TailOptions tails) {
     public static LogStoreOptions defaults() {
         long day = 24L * 60 * 60 * 1000;
-        int tailBytes = (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
         return new LogStoreOptions(
                 OpenFilesLimit.ofThisProcess(),
                 Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 32),
@@ -39,7 +38,7 @@ public record LogStoreOptions(
                 day,
                 5_000,
                 32 << 20,
-                tailBytes);
+                TailOptions.of(-1, true));
     }
 
     public LogStoreOptions withProducerIdExpirationMs(long changed) {
@@ -54,7 +53,7 @@ public record LogStoreOptions(
                 quarantineMs,
                 idleFileMs,
                 journalHalfBytes,
-                tailBytes);
+                tails);
     }
 
     public LogStoreOptions withJournalHalfBytes(int changed) {
@@ -69,11 +68,10 @@ public record LogStoreOptions(
                 quarantineMs,
                 idleFileMs,
                 changed,
-                tailBytes);
+                tails);
     }
 
-    /// Without direct tails, every log is written through the page cache.
-    public LogStoreOptions withTails(boolean wanted) {
+    public LogStoreOptions withTails(TailOptions changed) {
         return new LogStoreOptions(
                 maxOpenFiles,
                 indexCacheBytes,
@@ -85,7 +83,7 @@ public record LogStoreOptions(
                 quarantineMs,
                 idleFileMs,
                 journalHalfBytes,
-                wanted ? tailBytes : 0);
+                changed);
     }
 
     /// Options for a directory with a single log.
@@ -101,6 +99,6 @@ public record LogStoreOptions(
                 quarantineMs,
                 idleFileMs,
                 0,
-                0);
+                TailOptions.NONE);
     }
 }

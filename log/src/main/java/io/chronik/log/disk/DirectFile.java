@@ -49,6 +49,11 @@ final class DirectFile implements DiskFile {
     }
 
     @Override
+    public int alignmentBytes() {
+        return file.alignmentBytes();
+    }
+
+    @Override
     public Path path() {
         return file.path();
     }

@@ -8,9 +8,6 @@ import java.util.List;
 /// Direct I/O writes to many files of one file system at once. Like buffered writes, they are durable only after an
 /// fsync of the file or the file system.
 public interface DirectWrites extends AutoCloseable {
-    /// Allocates a page-aligned buffer to write from. Its content is undefined.
-    ByteBuffer allocate(int bytes) throws IOException;
-
     /// Opens an existing file and returns its descriptor.
     int open(Path path) throws IOException;
 
@@ -27,6 +24,12 @@ public interface DirectWrites extends AutoCloseable {
     void close() throws IOException;
 
     /// Writes `pieces` consecutively at `position`, within the file's size. The position and lengths are multiples
-    /// of the block size, and the memory comes from [#allocate].
-    record Write(int descriptor, long position, List<ByteBuffer> pieces) {}
+    /// of the block size, and the memory comes from [Disk#memory].
+    record Write(int descriptor, long position, List<ByteBuffer> pieces) {
+        public long bytes() {
+            long bytes = 0;
+            for (ByteBuffer piece : pieces) bytes += piece.remaining();
+            return bytes;
+        }
+    }
 }

@@ -10,14 +10,17 @@ import java.util.Optional;
 /// The log's only access to files, so that tests can replace it with a simulated disk. Calls block. Never call it
 /// on a thread that may be interrupted: an interrupt closes a `FileChannel` for all its users.
 public interface Disk {
-    /// The alignment that direct I/O needs of buffers, positions and lengths.
+    /// An alignment of buffers, positions and lengths that direct I/O always accepts.
     int PAGE_BYTES = 4096;
+
+    /// The smallest unit that a device writes.
+    int SECTOR_BYTES = 512;
 
     /// Opens for reading and writing; creates the file when it is missing and `create` is set.
     DiskFile open(Path path, boolean create) throws IOException;
 
-    /// Opens an existing file for direct I/O where that is available. Each write must cover whole pages at a
-    /// page-aligned position, and come from a page-aligned direct buffer.
+    /// Opens an existing file for direct I/O where that is available. The position and length of each write
+    /// must be multiples of [DiskFile#alignmentBytes], and it must come from a page-aligned direct buffer.
     default DiskFile openUncached(Path path) throws IOException {
         return open(path, false);
     }
@@ -30,6 +33,11 @@ public interface Disk {
     /// A buffer of at least `bytes` for direct writes to `path`. Its content is undefined.
     default ByteBuffer uncachedBuffer(Path path, int bytes) throws IOException {
         return ByteBuffer.allocateDirect(bytes + 2 * PAGE_BYTES).alignedSlice(PAGE_BYTES);
+    }
+
+    /// Page-aligned native memory for the files below `directory`. Throws with the reason where it is unavailable.
+    default Memory memory(Path directory, int bytes) throws IOException {
+        throw new IOException("native memory is unavailable");
     }
 
     void createDirectories(Path path) throws IOException;
@@ -79,6 +87,18 @@ public interface Disk {
     /// change, and where the call is unavailable nothing happens.
     default void dropCached(Path path, long from, long to) throws IOException {}
 
+    /// Memory that is not resident until it is used. It is freed when it becomes unreachable.
+    interface Memory {
+        /// The content is undefined at first.
+        ByteBuffer bytes();
+
+        /// Advises that [from, to) is about to be used. The content does not change.
+        void makeResident(int from, int to);
+
+        /// Returns the pages to the operating system. The memory stays usable, and its content is undefined.
+        void release();
+    }
+
     /// See [#fileSystemSync].
     interface FileSystemSync extends AutoCloseable {
         /// Makes all earlier writes to the file system durable: contents, sizes and directory entries. After a
@@ -102,6 +122,19 @@ public interface Disk {
         /// Reads up to `target.remaining()` bytes at `position`, looping over short reads; fewer only at end of
         /// file. Returns the number of bytes read.
         int read(ByteBuffer target, long position) throws IOException;
+
+        /// Appends exactly `count` bytes from `position` to `target`. Throws if the file is shorter.
+        default void readFully(ByteBuffer target, long position, int count) throws IOException {
+            int limit = target.limit();
+            int found = read(target.limit(target.position() + count), position);
+            target.limit(limit);
+            if (found < count) throw new IOException("unexpected end of " + path());
+        }
+
+        /// The unit of writes to a file from [Disk#openUncached].
+        default int alignmentBytes() {
+            return PAGE_BYTES;
+        }
 
         void truncate(long sizeBytes) throws IOException;
 

@@ -57,6 +57,12 @@ public final class DiskSpace {
         return ample;
     }
 
+    /// Whether `bytes` may be preallocated. They count towards the next query of the free space.
+    public boolean mayPreallocate(long bytes) {
+        grantedBytes.addAndGet(-bytes);
+        return ample;
+    }
+
     private long usableBytes() {
         try {
             return disk.usableBytes(directory);

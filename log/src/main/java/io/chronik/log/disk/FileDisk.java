@@ -33,6 +33,8 @@ public final class FileDisk implements Disk {
 
     @Override
     public DiskFile openUncached(Path path) throws IOException {
+        Optional<DiskFile> inSectors = LinuxSectorFile.open(this, path);
+        if (inSectors.isPresent()) return new DirectFile(inSectors.get(), () -> open(path, false));
         Optional<OpenOption> direct = direct();
         if (direct.isEmpty()) return open(path, false);
         try {
@@ -45,10 +47,12 @@ public final class FileDisk implements Disk {
 
     @Override
     public ByteBuffer uncachedBuffer(Path path, int bytes) throws IOException {
-        Optional<LinuxCalls> calls = LinuxCalls.here();
-        return calls.isPresent()
-                ? HugePages.allocate(calls.get(), bytes, path)
-                : Disk.super.uncachedBuffer(path, bytes);
+        return LinuxCalls.here().isPresent() ? memory(path, bytes).bytes() : Disk.super.uncachedBuffer(path, bytes);
+    }
+
+    @Override
+    public Memory memory(Path directory, int bytes) throws IOException {
+        return new LinuxMemory(LinuxCalls.required(), bytes, directory);
     }
 
     /// Finds `com.sun.nio.file.ExtendedOpenOption.DIRECT` by reflection, because the compiler warns that it is

@@ -33,7 +33,7 @@ final class LinuxCalls {
     private static final int READ_ONLY = 0x80000; // O_RDONLY | O_CLOEXEC
 
     private static final String PROCESSOR = System.getProperty("os.arch", "");
-    private static final int WRITE_ONLY = 0x80001; // O_WRONLY | O_CLOEXEC
+    private static final int READ_WRITE = 0x80002; // O_RDWR | O_CLOEXEC
     private static final int DIRECT_ON_X86 = 0x4000;
     private static final int DIRECT_ON_ARM = 0x10000;
     private static final int EINTR = 4;
@@ -64,8 +64,14 @@ final class LinuxCalls {
         return Linked.CALLS;
     }
 
+    static LinuxCalls required() throws IOException {
+        return here().orElseThrow(() -> new IOException("native calls are unavailable"));
+    }
+
     /// System calls that are made by number, because libc has no wrapper for most of them.
     enum Numbered {
+        PREAD(17, 67),
+        PWRITE(18, 68),
         MADVISE(28, 233),
         FALLOCATE(285, 47),
         IO_SETUP(206, 0),
@@ -152,9 +158,9 @@ final class LinuxCalls {
         return open(path, READ_ONLY);
     }
 
-    /// Opens a file for direct writes.
+    /// Opens a file for direct I/O.
     int openDirect(Path path) throws IOException {
-        return open(path, WRITE_ONLY | ofProcessor(DIRECT_ON_X86, DIRECT_ON_ARM));
+        return open(path, READ_WRITE | ofProcessor(DIRECT_ON_X86, DIRECT_ON_ARM));
     }
 
     private static int ofProcessor(int onX86, int onArm) throws IOException {

@@ -10,6 +10,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -19,6 +20,10 @@ final class LinuxDirectWrites implements DirectWrites {
     private static final Set<String> FILE_SYSTEMS = Set.of("ext4", "xfs");
 
     private static final int AT_ONCE = 64;
+
+    /// The most buffers that one write may have.
+    private static final int IOV_MAX = 1024;
+
     private static final short IOCB_CMD_PWRITEV = 8;
 
     // struct iocb. Its first field is returned as the first field of its io_event.
@@ -48,15 +53,15 @@ final class LinuxDirectWrites implements DirectWrites {
 
     /// Throws with the reason where direct I/O is unavailable.
     static DirectWrites of(Path directory) throws IOException {
-        LinuxCalls calls = LinuxCalls.here().orElseThrow(() -> new IOException("native calls are unavailable"));
-        String fileSystem = MountTable.fileSystemOf(directory);
-        if (!FILE_SYSTEMS.contains(fileSystem)) throw new IOException("not supported on " + fileSystem);
-        return new LinuxDirectWrites(calls, directory);
+        return new LinuxDirectWrites(callsFor(directory), directory);
     }
 
-    @Override
-    public ByteBuffer allocate(int bytes) throws IOException {
-        return HugePages.allocate(calls, bytes, directory);
+    /// Throws with the reason if `path` is not on a file system where direct I/O is known to work.
+    static LinuxCalls callsFor(Path path) throws IOException {
+        LinuxCalls calls = LinuxCalls.required();
+        String fileSystem = MountTable.fileSystemOf(path);
+        if (!FILE_SYSTEMS.contains(fileSystem)) throw new IOException("not supported on " + fileSystem);
+        return calls;
     }
 
     @Override
@@ -70,7 +75,9 @@ final class LinuxDirectWrites implements DirectWrites {
     }
 
     @Override
-    public void write(List<Write> writes) throws IOException {
+    public void write(List<Write> wanted) throws IOException {
+        List<Write> writes = new ArrayList<>(wanted.size());
+        for (Write write : wanted) split(write, writes);
         for (int done = 0; done < writes.size(); ) {
             int count = Math.min(AT_ONCE, writes.size() - done);
             try (Arena arena = Arena.ofConfined()) {
@@ -83,18 +90,26 @@ final class LinuxDirectWrites implements DirectWrites {
         }
     }
 
+    private static void split(Write write, List<Write> into) {
+        List<ByteBuffer> pieces = write.pieces();
+        long position = write.position();
+        for (int from = 0; from < pieces.size(); from += IOV_MAX) {
+            int to = Math.min(pieces.size(), from + IOV_MAX);
+            into.add(new Write(write.descriptor(), position, pieces.subList(from, to)));
+            position += into.getLast().bytes();
+        }
+    }
+
     /// Builds an iocb and returns its address.
     private static long request(Write write, Arena arena) {
         MemorySegment pieces = arena.allocate(JAVA_LONG, 2L * write.pieces().size());
-        long bytes = 0;
         long field = 0;
         for (ByteBuffer piece : write.pieces()) {
             pieces.setAtIndex(JAVA_LONG, field++, MemorySegment.ofBuffer(piece).address());
             pieces.setAtIndex(JAVA_LONG, field++, piece.remaining());
-            bytes += piece.remaining();
         }
         MemorySegment request = arena.allocate(IOCB_BYTES, Long.BYTES);
-        request.set(JAVA_LONG, 0, bytes);
+        request.set(JAVA_LONG, 0, write.bytes());
         request.set(JAVA_SHORT, OPCODE_AT, IOCB_CMD_PWRITEV);
         request.set(JAVA_INT, DESCRIPTOR_AT, write.descriptor());
         request.set(JAVA_LONG, PIECES_AT, pieces.address());

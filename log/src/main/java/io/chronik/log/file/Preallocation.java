@@ -9,15 +9,12 @@ import java.nio.file.Path;
 final class Preallocation {
     private final DirectWrites writes;
     private final DiskSpace space;
-    private final int stepBytes;
     private final int descriptor;
     private long end;
 
-    Preallocation(DirectWrites writes, DiskSpace space, TailLimits limits, Path path, long sizeBytes)
-            throws IOException {
+    Preallocation(DirectWrites writes, DiskSpace space, Path path, long sizeBytes) throws IOException {
         this.writes = writes;
         this.space = space;
-        this.stepBytes = limits.aheadBytes();
         this.descriptor = writes.open(path);
         this.end = sizeBytes;
     }
@@ -26,12 +23,16 @@ final class Preallocation {
         return descriptor;
     }
 
-    /// Preallocates whole blocks up to `position` if necessary. Returns false if that is not possible.
-    boolean reaches(long position) {
-        if (position <= end) return true;
+    long end() {
+        return end;
+    }
+
+    /// Preallocates up to the first multiple of `stepBytes` at or above `position`. Returns false if that is not
+    /// possible.
+    boolean extendTo(long position, int stepBytes) {
         long newEnd = Math.ceilDiv(position, stepBytes) * stepBytes;
         // Recovery rejects a segment file of 2 GiB or more.
-        if (newEnd > Integer.MAX_VALUE || !space.isAmple()) return false;
+        if (newEnd > Integer.MAX_VALUE || !space.mayPreallocate(newEnd - end)) return false;
         try {
             writes.reserve(descriptor, end, newEnd);
         } catch (IOException failed) {

@@ -76,6 +76,11 @@ public final class RecentBatches {
         return -1;
     }
 
+    /// The position in a result of [#find].
+    public static int positionOf(long found) {
+        return (int) found;
+    }
+
     /// The greatest batch position that is not above `position`, or -1 if that batch is too old.
     public static int floorPosition(@Nullable RecentBatches newest, int position) {
         for (RecentBatches chunk = newest; chunk != null; chunk = chunk.previous) {

@@ -35,11 +35,9 @@ public final class SegmentFile {
     private @Nullable DiskFile file;
 
     /// While there is a tail, it is handed out instead of `file`, and keeps that open.
-    private volatile @Nullable DirectTail tail;
+    private volatile @Nullable Tail tail;
     /// The positions of the newest batches.
     private volatile @Nullable RecentBatches recent;
-
-    private volatile @Nullable UnsyncedBytes unsynced;
 
     public SegmentFile(OpenFiles openFiles, Path path) {
         this.openFiles = openFiles;
@@ -65,7 +63,7 @@ public final class SegmentFile {
                 openFiles.open(this, create);
             } else if (users.compareAndSet(count, count + 1)) {
                 recentlyUsed = true;
-                DirectTail held = tail;
+                Tail held = tail;
                 if (held != null) return held;
                 DiskFile open = file;
                 if (open == null) throw new IllegalStateException("open without a file: " + path);
@@ -104,30 +102,24 @@ public final class SegmentFile {
         }
     }
 
-    /// Call before a `syncfs` that must cover the bytes below `position`.
-    public void writeOutTo(long position) throws IOException {
-        DirectTail held = tail;
-        if (held != null) held.writeOutTo(position);
-    }
-
-    public @Nullable DirectTail tail() {
+    public @Nullable Tail tail() {
         return tail;
     }
 
     interface TailMaker {
-        DirectTail of(DiskFile cached) throws IOException;
+        Tail of(DiskFile plain) throws IOException;
     }
 
     interface TailEnder {
-        void end(DirectTail tail) throws FsyncFailure;
+        void end(Tail tail) throws FsyncFailure;
     }
 
-    /// Called on the log's lane. Earlier users keep the buffered file, which is safe because they know of no bytes
+    /// Called on the log's lane. Earlier users keep the plain file, which is safe because they know of no bytes
     /// that only the tail has.
     void beginTail(TailMaker maker) throws IOException {
-        DiskFile cached = acquire();
+        DiskFile plain = acquire();
         try {
-            tail = maker.of(cached);
+            tail = maker.of(plain);
         } catch (IOException e) {
             release();
             throw e;
@@ -137,7 +129,7 @@ public final class SegmentFile {
     /// When this returns the file has no tail, even if another thread was already ending it.
     void endTail(TailEnder ender) throws FsyncFailure {
         synchronized (endingTail) {
-            DirectTail held = tail;
+            Tail held = tail;
             if (held == null) return;
             ender.end(held);
             tail = null;
@@ -145,32 +137,11 @@ public final class SegmentFile {
         release();
     }
 
-    /// Whether appends currently use direct I/O.
-    public boolean isWrittenDirectly() {
-        DirectTail held = tail;
-        return held != null && held.holds();
-    }
-
-    /// `bytes` were written at `position`. Called on the log's lane.
-    public void onWritten(ByteBuffer bytes, int position) {
-        unsynced = tail == null ? UnsyncedBytes.append(unsynced, bytes, position) : null;
-    }
-
-    /// The file is durable below `position`. Called on the log's lane.
-    public void onDurable(int position) {
-        UnsyncedBytes before = unsynced;
-        if (before != null) unsynced = before.behind(position);
-    }
-
-    /// Copies [from, to), which is not durable yet, into `target`.
-    public void readUnsynced(int from, int to, ByteBuffer target) throws IOException {
-        UnsyncedBytes kept = unsynced;
-        if (kept != null && kept.copy(from, to, target)) return;
+    /// Appends the bytes [from, to) of the file to `target`.
+    public void read(int from, int to, ByteBuffer target) throws IOException {
         DiskFile open = acquire();
         try {
-            int count = open.read(target.slice(target.position(), to - from), from);
-            if (count < to - from) throw new IOException(path + " is shorter than its log");
-            target.position(target.position() + count);
+            open.readFully(target, from, to - from);
         } finally {
             release();
         }
@@ -188,7 +159,6 @@ public final class SegmentFile {
     /// Call on the log's lane after the segment is rolled or truncated.
     public void forgetRecent() {
         recent = null;
-        unsynced = null;
     }
 
     /// Closes the file as soon as it is unused. It can be opened again unless it has been deleted.

@@ -1,35 +1,51 @@
 package io.chronik.log.file;
 
-/// Which logs get a [DirectTail], and how much all tails of a data directory may use.
+import io.chronik.log.config.LogStoreOptions;
+
+/// What the [Tail]s of one data directory may use.
 ///
-/// @param blockBytes the alignment of direct writes
-/// @param chunkBytes the unit of memory allocation, a multiple of `blockBytes`
-/// @param chunks the number of chunks
-/// @param aheadBytes the step in which disk space is preallocated
-/// @param busyBytes a log that appends this much within a second is busy
-/// @param minSegmentBytes smaller segments are not worth the extra fsync that ends a tail
-/// @param unreadMs how long a log stays in the page cache after a read
+/// @param memoryBytes the memory of all tails together; 0 disables tails
+/// @param maxTails how many files may have a tail. Each keeps one or two descriptors open.
+/// @param directWrites whether busy tails are written late and with direct I/O
+/// @param blockBytes the alignment of direct writes, and the smallest chunk of memory; a power of two
+/// @param pieceBytes the largest chunk, and the size of a background write; a power of two
+/// @param aheadBytes the most disk space that a tail preallocates at once
+/// @param busyAppends a tail with this many appends between two sweeps is busy
+/// @param minSegmentBytes smaller segments are not worth the fsync that ends a busy tail
+/// @param appendsBefore the memory is allocated after this many appends, so an idle node never allocates it
 public record TailLimits(
-        int blockBytes, int chunkBytes, int chunks, int aheadBytes, int busyBytes, int minSegmentBytes, long unreadMs) {
-    private static final int CHUNK_BYTES = 128 << 10;
-    private static final int CHUNKS_PER_TAIL = 4;
+        int memoryBytes,
+        int maxTails,
+        boolean directWrites,
+        int blockBytes,
+        int pieceBytes,
+        int aheadBytes,
+        int busyAppends,
+        int minSegmentBytes,
+        int appendsBefore) {
+    public static final TailLimits NONE = new TailLimits(0, 0, false, 4096, 4096, 0, 0, 0, 0);
 
-    /// `memoryBytes` is for all tails together. 0 disables direct tails.
-    public static TailLimits of(int memoryBytes) {
-        return new TailLimits(4096, CHUNK_BYTES, memoryBytes / CHUNK_BYTES, 4 << 20, 1 << 20, 32 << 20, 30_000);
+    public static TailLimits of(LogStoreOptions options) {
+        return new TailLimits(
+                options.tails().memoryBytes(),
+                options.maxOpenFiles() / 4,
+                options.tails().directWrites(),
+                4096,
+                256 << 10,
+                4 << 20,
+                8,
+                32 << 20,
+                256);
     }
 
-    int maxTails() {
-        return chunks / CHUNKS_PER_TAIL;
-    }
-
-    /// How many bytes of all tails may be durable only in the commit journal before they are written out.
-    int maxJournaledBytes() {
-        return chunks * chunkBytes / 8;
+    /// The largest chunk for one of `tails` tails, and how much it may leave unwritten. Unused parts of chunks and
+    /// unwritten bytes each take at most a quarter of the memory that way.
+    int shareBytes(int tails) {
+        return Integer.highestOneBit(Math.clamp(memoryBytes / 4 / Math.max(1, tails), blockBytes, pieceBytes));
     }
 
     /// The start of the block that contains `position`.
     long blockOf(long position) {
-        return position - position % blockBytes;
+        return position & -blockBytes;
     }
 }

@@ -1,90 +1,106 @@
 package io.chronik.log.file;
 
-import io.chronik.log.disk.DirectWrites;
-import java.io.IOException;
+import io.chronik.log.disk.Disk;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.BitSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/// The pool of memory chunks for the direct tails of a data directory. It is a stack: the most recently freed chunk
-/// is still in the CPU cache, and chunks that are never needed are never touched. Thread-safe.
+/// The memory of all tails of a data directory, handed out in chunks whose sizes are powers of two (a buddy
+/// allocator). Low addresses are used first, so memory that is never needed never becomes resident. Thread-safe.
 final class TailMemory {
-    private final TailLimits limits;
-    private final ByteBuffer all;
-    private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
+    static final int NONE = -1;
 
-    TailMemory(DirectWrites writes, TailLimits limits) throws IOException {
-        this.limits = limits;
-        int spareBytes = limits.maxTails() * limits.blockBytes();
-        this.all = writes.allocate(spareBytes + limits.chunks() * limits.chunkBytes());
-        for (int i = 0; i < limits.chunks(); i++) {
-            free.add(all.slice(spareBytes + i * limits.chunkBytes(), limits.chunkBytes()));
-        }
+    /// The first use of a page can take milliseconds on a virtual machine, so this much is made resident in the
+    /// background before an append needs it.
+    private static final int PREPARED_BYTES = 4 << 20;
+
+    private final Disk.Memory memory;
+    private final ByteBuffer bytes;
+    private final Executor background;
+    private final int blockBytes;
+
+    /// `free[order]` has bit `i` if the `i`th chunk of `blockBytes << order` bytes is free.
+    private final BitSet[] free;
+
+    private final AtomicInteger lentBytes = new AtomicInteger();
+    private int usedBytes;
+    private int preparedTo;
+
+    TailMemory(Disk.Memory memory, TailLimits limits, Executor background) {
+        this.memory = memory;
+        this.bytes = memory.bytes();
+        this.background = background;
+        this.blockBytes = limits.blockBytes();
+        this.free = new BitSet[orderOf(limits.pieceBytes()) + 1];
+        for (int order = 0; order < free.length; order++) free[order] = new BitSet();
+        free[free.length - 1].set(0, bytes.capacity() / limits.pieceBytes());
     }
 
-    /// A block for copying a tail's partial last block during a write-out. There is one for each possible tail.
-    ByteBuffer spareBlock(int index) {
-        return all.slice(index * limits.blockBytes(), limits.blockBytes());
+    /// All of the memory. Use only its absolute methods.
+    ByteBuffer bytes() {
+        return bytes;
     }
 
-    /// An empty window that starts at the block-aligned file position `position`.
-    Window windowAt(long position) {
-        return new Window(position);
+    synchronized int usedBytes() {
+        return usedBytes;
     }
 
-    private synchronized boolean take(long count, List<ByteBuffer> into) {
-        if (free.size() < count) return false;
-        for (long i = 0; i < count; i++) into.add(free.pop());
-        return true;
+    /// Returns the address of a chunk, or [#NONE] if there is no free one of that size.
+    synchronized int take(int sizeBytes) {
+        int wanted = orderOf(sizeBytes);
+        int order = wanted;
+        while (order < free.length && free[order].isEmpty()) order++;
+        if (order == free.length) return NONE;
+        int index = free[order].nextSetBit(0);
+        free[order].clear(index);
+        for (; order > wanted; order--) {
+            index *= 2;
+            free[order - 1].set(index + 1);
+        }
+        usedBytes += sizeBytes;
+        prepareBeyond((index + 1) * sizeBytes);
+        return index * sizeBytes;
     }
 
-    private synchronized void giveBack(List<ByteBuffer> chunks) {
-        chunks.forEach(free::push);
-        chunks.clear();
+    private void prepareBeyond(int address) {
+        if (address + PREPARED_BYTES / 2 <= preparedTo || preparedTo == bytes.capacity()) return;
+        int from = preparedTo;
+        int to = Math.min(bytes.capacity(), from + PREPARED_BYTES);
+        preparedTo = to;
+        background.execute(() -> memory.makeResident(from, to));
     }
 
-    /// Memory for a contiguous range of a file, addressed by file position. Not thread-safe.
-    final class Window {
-        private final List<ByteBuffer> chunks = new ArrayList<>();
-        private long begin;
-
-        private Window(long begin) {
-            this.begin = begin;
+    synchronized void giveBack(int address, int sizeBytes) {
+        usedBytes -= sizeBytes;
+        int order = orderOf(sizeBytes);
+        int index = address / sizeBytes;
+        for (; order < free.length - 1 && free[order].get(index ^ 1); order++) {
+            free[order].clear(index ^ 1);
+            index /= 2;
         }
+        free[order].set(index);
+    }
 
-        long begin() {
-            return begin;
-        }
+    private int orderOf(int sizeBytes) {
+        return Integer.numberOfTrailingZeros(sizeBytes / blockBytes);
+    }
 
-        /// Returns false if there is not enough free memory.
-        boolean growTo(long end) {
-            long missing = Math.ceilDiv(end - begin, limits.chunkBytes()) - chunks.size();
-            return missing <= 0 || take(missing, chunks);
-        }
+    /// Returns the memory to the operating system if no chunk is in use.
+    synchronized void releaseIfUnused() {
+        if (usedBytes > 0 || preparedTo == 0) return;
+        memory.release();
+        preparedTo = 0;
+    }
 
-        /// Views, not copies, of the memory for [from, to).
-        List<ByteBuffer> pieces(long from, long to) {
-            List<ByteBuffer> pieces = new ArrayList<>();
-            for (long at = from; at < to; ) {
-                int inChunk = (int) ((at - begin) % limits.chunkBytes());
-                int count = (int) Math.min(to - at, limits.chunkBytes() - inChunk);
-                pieces.add(
-                        chunks.get((int) ((at - begin) / limits.chunkBytes())).slice(inChunk, count));
-                at += count;
-            }
-            return pieces;
-        }
+    /// Counts chunks that a response holds. Consumers that stop reading may hold at most a quarter of the memory.
+    boolean tryLend(int sizeBytes) {
+        if (lentBytes.addAndGet(sizeBytes) <= bytes.capacity() / 4) return true;
+        onReturned(sizeBytes);
+        return false;
+    }
 
-        void forgetBelow(long position) {
-            int count = (int) Math.min(chunks.size(), (position - begin) / limits.chunkBytes());
-            if (count <= 0) return;
-            giveBack(chunks.subList(0, count));
-            begin += (long) count * limits.chunkBytes();
-        }
-
-        void forgetAll() {
-            giveBack(chunks);
-        }
+    void onReturned(int sizeBytes) {
+        lentBytes.addAndGet(-sizeBytes);
     }
 }

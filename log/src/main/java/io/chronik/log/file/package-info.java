@@ -1,11 +1,11 @@
-/// The files of a partition as bytes: where they are, when they are open, and whether writes go through the page
-/// cache. It relies on `disk` and `config`, and does not parse batches.
+/// The files of a partition as bytes: where they are, when they are open, and which of their bytes are in memory.
+/// It relies on `disk`, and does not parse batches.
 ///
 /// Start reading at [SegmentFile], a reference-counted file that [OpenFiles] opens and closes on demand.
 /// [PartitionDirectory] names the files and makes their directory entries durable.
 ///
-/// For direct I/O (ADR 0055), read [DirectTail] and then [DirectTails]. [DirectTailPolicy] decides which logs use
-/// it, and [UnreadPages] which pages the other logs drop from the page cache.
+/// The newest bytes of a growing file are in its [Tail] (ADR 0085). [Tails] starts and ends them, [TailMemory] is
+/// their shared memory, [TailWriter] writes them to their files, and [TailActivity] decides what each may use.
 @NullMarked
 package io.chronik.log.file;
 

@@ -16,19 +16,15 @@ record FileSlice(Segment segment, DiskFile file, long baseOffset, long filePosit
     }
 
     @Override
-    public void copyTo(int from, ByteBuffer target) throws IOException {
-        int wanted = Math.min(target.remaining(), sizeBytes - from);
-        int count = file.read(target.slice(target.position(), wanted), filePosition + from);
-        if (count < wanted) throw new IOException("unexpected end of " + file.path());
-        target.position(target.position() + wanted);
+    public ByteBuffer copy() throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
+        copyTo(bytes);
+        return bytes.flip();
     }
 
     @Override
-    public ByteBuffer copy() throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
-        int count = file.read(bytes, filePosition);
-        if (count < sizeBytes) throw new IOException("unexpected end of " + file.path());
-        return bytes.flip();
+    public void copyTo(int from, ByteBuffer target) throws IOException {
+        file.readFully(target, filePosition + from, Math.min(target.remaining(), sizeBytes - from));
     }
 
     @Override

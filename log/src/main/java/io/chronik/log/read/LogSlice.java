@@ -17,12 +17,13 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
     /// Position of the first byte in the segment file.
     long filePosition();
 
-    /// Whether the bytes were in the log's in-memory tail when the slice was taken. Its file may not have them yet.
+    /// Whether the bytes were in the log's in-memory tail when the slice was taken. Its file may not have them.
     default boolean isInMemory() {
         return false;
     }
 
-    /// The channel for sendfile. Empty if the slice is in memory, and on a simulated disk.
+    /// The channel for sendfile. Empty if the slice is in memory or the file lacks a part of it, and on a
+    /// simulated disk.
     Optional<FileChannel> channel();
 
     /// Views of the tail's memory that hold the bytes, in order, for a gathered write. They are valid until
@@ -34,7 +35,7 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
 
     /// Copies the bytes to `target`, and advances its position.
     default void copyTo(ByteBuffer target) throws IOException {
-        target.put(copy());
+        copyTo(0, target);
     }
 
     /// Copies the bytes from the byte `from` of the slice to `target`, as many as it has room for, and advances its

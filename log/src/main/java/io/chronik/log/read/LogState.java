@@ -3,8 +3,6 @@ package io.chronik.log.read;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
-import io.chronik.log.file.RecentBatches;
-import io.chronik.log.file.UnreadPages;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.segment.AbortedTransaction;
@@ -30,7 +28,6 @@ public record LogState(
         Supplier<LogState> latest,
         LogFiles files,
         ProducerStates producerStates,
-        UnreadPages unread,
         List<Segment> segments,
         Tail tail,
         long startOffset,
@@ -76,7 +73,6 @@ public record LogState(
             return new ReadResult.OutOfRange(startOffset, endOffset);
         }
         files.damage().check(fromOffset);
-        unread.onRead();
         long limit = Math.min(limitOffset, endOffset);
         try {
             for (int i = indexOf(fromOffset); i < segments.size() && fromOffset < limit; i++) {
@@ -99,9 +95,8 @@ public record LogState(
 
     @Override
     public boolean isInMemory(long offset) {
-        if (segments.isEmpty() || offset < segments.getLast().baseOffset()) return false;
-        Segment last = segments.getLast();
-        return RecentBatches.find(last.file().recent(), offset - last.baseOffset()) >= 0;
+        if (offset < startOffset || offset >= endOffset || segments.isEmpty()) return true;
+        return new SliceFinder(this, segments.size() - 1).isInMemory(offset);
     }
 
     /// Whether the log has been truncated since this state was published, so that the files may hold other records.

@@ -41,7 +41,8 @@ public interface LogView {
     /// Throws [LogDamaged] if `fromOffset` is in a damaged range, and `LogFailure` if the disk fails.
     ReadResult tryRead(long fromOffset, long limitOffset, int maxBytes, boolean atLeastOne);
 
-    /// Whether a read from `offset` is served from memory. Any other may have to wait for the disk.
+    /// Whether a read at `offset` is expected not to wait for the disk, because the records were just appended or
+    /// there are none.
     boolean isInMemory(long offset);
 
     /// Like [#tryRead], for callers that need the data immediately and expect it to be there, such as coordinators

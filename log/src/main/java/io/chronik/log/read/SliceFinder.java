@@ -1,8 +1,10 @@
 package io.chronik.log.read;
 
 import io.chronik.log.file.RecentBatches;
+import io.chronik.log.file.Tail;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.segment.SegmentIndex;
 import io.chronik.log.segment.SegmentReader;
 import java.io.IOException;
 import java.util.Optional;
@@ -28,28 +30,40 @@ final class SliceFinder {
         boolean keepOpen = false;
         SegmentReader reader = new SegmentReader(segment, end, state.damage());
         try {
-            int start = position(reader, fromOffset);
+            long recent = recent(fromOffset);
+            int start = position(reader, fromOffset, recent);
             if (start >= end) return Optional.empty();
             int limit = limitPosition(reader, start, limitOffset);
             int sliceEnd = sliceEnd(reader, start, limit, maxBytes, atLeastOne);
             if (sliceEnd <= start) return Optional.of(new FileSlice.Empty(fromOffset));
-            long baseOffset = baseOffset(reader, fromOffset, start);
+            long baseOffset = recent >= 0 ? segment.baseOffset() + (recent >>> 32) : reader.baseOffsetAt(start);
             if (segment.isUnverified(start, sliceEnd)) {
                 sliceEnd = new SliceVerifier(state, index, reader.file()).intactEnd(start, sliceEnd, baseOffset);
                 segment.onVerified(start, sliceEnd);
                 if (sliceEnd == start) throw new LogDamaged("batch at offset " + baseOffset + " is damaged");
             }
             keepOpen = true;
-            return Optional.of(new FileSlice(segment, reader.detachFile(), baseOffset, start, sliceEnd - start));
+            FileSlice slice = new FileSlice(segment, reader.detachFile(), baseOffset, start, sliceEnd - start);
+            return Optional.of(slice.file() instanceof Tail tail ? new TailSlice(slice, tail) : slice);
         } finally {
             if (!keepOpen) reader.close();
         }
     }
 
-    /// Position of the first batch that ends at or above `offset`.
-    private int position(SegmentReader reader, long offset) throws IOException {
+    /// For the last segment. Without a tail, the newest batches are taken to be in the page cache.
+    boolean isInMemory(long offset) {
+        if (offset < segment.baseOffset()) return false;
         long recent = recent(offset);
-        if (recent >= 0) return (int) recent;
+        Tail tail = segment.file().tail();
+        if (tail == null) return recent >= 0;
+        if (recent >= 0) return tail.isInMemory(RecentBatches.positionOf(recent)) || !tail.isExtended();
+        SegmentIndex growing = segment.index();
+        return growing != null && tail.isInMemory(growing.offsets().floorPosition(offset));
+    }
+
+    /// Position of the first batch that ends at or above `offset`. `recent` is from [#recent].
+    private int position(SegmentReader reader, long offset, long recent) throws IOException {
+        if (recent >= 0) return RecentBatches.positionOf(recent);
         return reader.find(offset, state.files().indexes().of(segment).offsets().floorPosition(offset));
     }
 
@@ -58,15 +72,8 @@ final class SliceFinder {
         return RecentBatches.find(segment.file().recent(), offset - segment.baseOffset());
     }
 
-    private long baseOffset(SegmentReader reader, long fromOffset, int start) throws IOException {
-        long recent = recent(fromOffset);
-        return recent >= 0 && (int) recent == start
-                ? segment.baseOffset() + (recent >>> 32)
-                : reader.baseOffsetAt(start);
-    }
-
     private int limitPosition(SegmentReader reader, int start, long limitOffset) throws IOException {
-        int limit = limitOffset >= state.nextOffset(index) ? end : position(reader, limitOffset);
+        int limit = limitOffset >= state.nextOffset(index) ? end : position(reader, limitOffset, recent(limitOffset));
         return state.files().damage().nextPosition(segment.baseOffset(), start, limit);
     }
 

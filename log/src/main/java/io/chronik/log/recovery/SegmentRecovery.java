@@ -270,7 +270,7 @@ final class SegmentRecovery {
             segment.skipTo(scanner.end(), expectedOffset);
             return true;
         }
-        // Trailing zeros are normal for a log that used direct I/O.
+        // Trailing zeros are normal for a busy log, whose blocks are preallocated.
         (last && scanner.zerosEnd(goodEnd, scanner.end()) == scanner.end() ? LOG.atInfo() : LOG.atWarn())
                 .addKeyValue("segment", file.path())
                 .addKeyValue("fromPosition", goodEnd)

@@ -76,8 +76,8 @@ public final class AbortedIndex {
         return low;
     }
 
-    void writeTo(ByteBuffer target, int entryCount) {
-        for (int at = 0; at < entryCount * LONGS; at += LONGS) {
+    void writeTo(ByteBuffer target, int from, int to) {
+        for (int at = from * LONGS; at < to * LONGS; at += LONGS) {
             target.putShort(VERSION);
             for (int i = 0; i < LONGS; i++) target.putLong(entries[at + i]);
         }

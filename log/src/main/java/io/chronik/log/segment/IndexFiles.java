@@ -19,9 +19,14 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
     private static final String CLEANED_ABORTED_INDEX_SUFFIX = PartitionDirectory.ABORTED_INDEX_SUFFIX + CLEANED_SUFFIX;
 
     public void write(long baseOffset, SegmentIndex index, SegmentIndex.Seal seal) throws IOException {
-        write(path(baseOffset, PartitionDirectory.INDEX_SUFFIX), index.offsetBytes(seal.offsetEntries()));
-        write(path(baseOffset, PartitionDirectory.TIME_INDEX_SUFFIX), index.timeBytes(seal.timeEntries()));
-        write(path(baseOffset, PartitionDirectory.ABORTED_INDEX_SUFFIX), index.abortedBytes(seal.abortedEntries()));
+        write(baseOffset, index, seal, "");
+    }
+
+    private void write(long baseOffset, SegmentIndex index, SegmentIndex.Seal seal, String more) throws IOException {
+        SegmentIndex.Files files = index.files();
+        write(path(baseOffset, PartitionDirectory.INDEX_SUFFIX + more), files.offsets(), seal.offsetEntries());
+        write(path(baseOffset, PartitionDirectory.TIME_INDEX_SUFFIX + more), files.times(), seal.timeEntries());
+        write(path(baseOffset, PartitionDirectory.ABORTED_INDEX_SUFFIX + more), files.aborted(), seal.abortedEntries());
     }
 
     public void delete(long baseOffset) throws IOException {
@@ -32,9 +37,7 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
 
     /// Writes the indexes of a compacted segment next to those of the segment that it will replace.
     public void writeCleaned(long baseOffset, SegmentIndex index, SegmentIndex.Seal seal) throws IOException {
-        write(path(baseOffset, CLEANED_INDEX_SUFFIX), index.offsetBytes(seal.offsetEntries()));
-        write(path(baseOffset, CLEANED_TIME_INDEX_SUFFIX), index.timeBytes(seal.timeEntries()));
-        write(path(baseOffset, CLEANED_ABORTED_INDEX_SUFFIX), index.abortedBytes(seal.abortedEntries()));
+        write(baseOffset, index, seal, CLEANED_SUFFIX);
     }
 
     /// Renames the files of [#writeCleaned] into place, if they exist.
@@ -48,13 +51,15 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
         if (disk.exists(cleaned)) disk.rename(cleaned, target);
     }
 
-    /// An empty index is neither written nor read.
-    private void write(Path path, ByteBuffer content) throws IOException {
-        if (!content.hasRemaining()) return;
+    /// Writes those of the first `count` entries that the file lacks. An empty index is neither written nor read.
+    private void write(Path path, IndexContent content, int count) throws IOException {
+        if (count == 0) return;
         try (DiskFile file = disk.open(path, true)) {
-            int size = content.remaining();
-            file.write(content, 0);
-            if (file.size() > size) file.truncate(size);
+            int entryBytes = content.entryBytes();
+            int from = (int) Math.min(Math.min(content.written(), count), file.size() / entryBytes);
+            file.write(content.bytes(from, count), (long) from * entryBytes);
+            file.truncate((long) count * entryBytes);
+            content.onWritten(count);
         }
     }
 

@@ -73,8 +73,8 @@ public final class OffsetIndex {
         return low == 0 ? 0 : (int) snapshot[low - 1];
     }
 
-    void writeTo(ByteBuffer target, int entryCount) {
-        for (int i = 0; i < entryCount; i++) target.putLong(entries[i]);
+    void writeTo(ByteBuffer target, int from, int to) {
+        for (int i = from; i < to; i++) target.putLong(entries[i]);
     }
 
     static OffsetIndex read(long baseOffset, ByteBuffer source, int entryCount) {

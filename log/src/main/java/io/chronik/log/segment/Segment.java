@@ -38,9 +38,6 @@ public final class Segment implements SegmentInfo {
 
     private volatile boolean deleted;
 
-    /// How many bytes are fsynced in the file itself, as opposed to the commit journal.
-    private volatile int fileSyncedTo;
-
     /// How many bytes recovery accepted from a checkpoint without reading them. The first read verifies them.
     private int trustedBytes;
 
@@ -78,7 +75,6 @@ public final class Segment implements SegmentInfo {
         segment.untimedMs = metadata.untimedMs;
         segment.indexSeal = metadata.index;
         segment.nameDurable = true;
-        segment.fileSyncedTo = metadata.sizeBytes;
         segment.trustedBytes = metadata.sizeBytes;
         segment.verified = new VerifiedParts();
         return segment;
@@ -252,15 +248,6 @@ public final class Segment implements SegmentInfo {
 
     public void onNameDurable() {
         nameDurable = true;
-    }
-
-    /// Called by whichever thread has fsynced the file.
-    public void onFileSynced(int to) {
-        fileSyncedTo = to;
-    }
-
-    public int fileSyncedTo() {
-        return fileSyncedTo;
     }
 
     public boolean isDeleted() {

@@ -1,17 +1,47 @@
 package io.chronik.log.segment;
 
-import io.chronik.log.batch.BatchHeader;
-import java.nio.ByteBuffer;
-
 /// The offset index, time index and transaction index of one segment. All three can be rebuilt from the segment. A
 /// [Seal] in the checkpoint shows whether their files are intact.
-public record SegmentIndex(OffsetIndex offsets, TimeIndex times, AbortedIndex aborted) {
+public final class SegmentIndex {
     /// The entry count and CRC-32C of each index file.
     public record Seal(
             int offsetEntries, int offsetCrc, int timeEntries, int timeCrc, int abortedEntries, int abortedCrc) {}
 
+    record Files(IndexContent offsets, IndexContent times, IndexContent aborted) {}
+
+    private final OffsetIndex offsets;
+    private final TimeIndex times;
+    private final AbortedIndex aborted;
+    private final Files files;
+
     public SegmentIndex(long baseOffset) {
         this(new OffsetIndex(baseOffset), new TimeIndex(baseOffset), new AbortedIndex());
+    }
+
+    SegmentIndex(OffsetIndex offsets, TimeIndex times, AbortedIndex aborted) {
+        this.offsets = offsets;
+        this.times = times;
+        this.aborted = aborted;
+        this.files = new Files(
+                new IndexContent(offsets::writeTo, OffsetIndex.ENTRY_BYTES),
+                new IndexContent(times::writeTo, TimeIndex.ENTRY_BYTES),
+                new IndexContent(aborted::writeTo, AbortedIndex.ENTRY_BYTES));
+    }
+
+    public OffsetIndex offsets() {
+        return offsets;
+    }
+
+    public TimeIndex times() {
+        return times;
+    }
+
+    public AbortedIndex aborted() {
+        return aborted;
+    }
+
+    Files files() {
+        return files;
     }
 
     long sizeBytes() {
@@ -19,37 +49,16 @@ public record SegmentIndex(OffsetIndex offsets, TimeIndex times, AbortedIndex ab
     }
 
     /// The seal of the current entries.
-    Seal seal() {
+    synchronized Seal seal() {
         int offsetEntries = offsets.count();
         int timeEntries = times.count();
         int abortedEntries = aborted.count();
-        ByteBuffer offsetBytes = offsetBytes(offsetEntries);
-        ByteBuffer timeBytes = timeBytes(timeEntries);
-        ByteBuffer abortedBytes = abortedBytes(abortedEntries);
         return new Seal(
                 offsetEntries,
-                BatchHeader.checksum(offsetBytes, 0, offsetBytes.limit()),
+                files.offsets.checksum(offsetEntries),
                 timeEntries,
-                BatchHeader.checksum(timeBytes, 0, timeBytes.limit()),
+                files.times.checksum(timeEntries),
                 abortedEntries,
-                BatchHeader.checksum(abortedBytes, 0, abortedBytes.limit()));
-    }
-
-    ByteBuffer offsetBytes(int entries) {
-        ByteBuffer bytes = ByteBuffer.allocate(entries * OffsetIndex.ENTRY_BYTES);
-        offsets.writeTo(bytes, entries);
-        return bytes.flip();
-    }
-
-    ByteBuffer timeBytes(int entries) {
-        ByteBuffer bytes = ByteBuffer.allocate(entries * TimeIndex.ENTRY_BYTES);
-        times.writeTo(bytes, entries);
-        return bytes.flip();
-    }
-
-    ByteBuffer abortedBytes(int entries) {
-        ByteBuffer bytes = ByteBuffer.allocate(entries * AbortedIndex.ENTRY_BYTES);
-        aborted.writeTo(bytes, entries);
-        return bytes.flip();
+                files.aborted.checksum(abortedEntries));
     }
 }

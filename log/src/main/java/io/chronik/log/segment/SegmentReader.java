@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class SegmentReader implements AutoCloseable {
     private static final int WINDOW_BYTES = 4096;
 
+    private static final ByteBuffer NO_WINDOW = ByteBuffer.allocate(0);
+
     /// This thread's unused buffer. A reader takes it out, because one read may open a second reader to rebuild an
     /// index.
     private static final ThreadLocal<@Nullable ByteBuffer> SPARE_WINDOW = new ThreadLocal<>();
@@ -21,7 +23,10 @@ public final class SegmentReader implements AutoCloseable {
     private final DiskFile file;
     private final int end;
     private final List<DamagedRange> damage;
-    private final ByteBuffer window;
+
+    /// Empty until a header is needed. A read at the end of the log needs none.
+    private ByteBuffer window = NO_WINDOW;
+
     private int windowAt;
 
     /// `end` must be a batch boundary.
@@ -30,10 +35,6 @@ public final class SegmentReader implements AutoCloseable {
         this.file = segment.file().acquire();
         this.end = end;
         this.damage = damage;
-        ByteBuffer spare = SPARE_WINDOW.get();
-        SPARE_WINDOW.remove();
-        this.window = spare == null ? ByteBuffer.allocateDirect(WINDOW_BYTES) : spare;
-        window.clear().limit(0);
     }
 
     public DiskFile file() {
@@ -65,11 +66,11 @@ public final class SegmentReader implements AutoCloseable {
     }
 
     public int sizeAt(int position) throws IOException {
-        return (int) BatchHeader.sizeBytes(window, header(position));
+        return (int) BatchHeader.sizeBytes(window(), header(position));
     }
 
     public long baseOffsetAt(int position) throws IOException {
-        return BatchHeader.baseOffset(window, header(position));
+        return BatchHeader.baseOffset(window(), header(position));
     }
 
     public int behindDamage(int position) {
@@ -85,7 +86,7 @@ public final class SegmentReader implements AutoCloseable {
     private int header(int position) throws IOException {
         boolean outside = position < windowAt || position + BatchHeader.SIZE > windowAt + window.limit();
         if (outside || isMarkerCutOff(position - windowAt)) {
-            window.clear().limit(Math.min(WINDOW_BYTES, end - position));
+            window().clear().limit(Math.min(WINDOW_BYTES, end - position));
             file.read(window, position);
             window.flip();
             windowAt = position;
@@ -100,6 +101,10 @@ public final class SegmentReader implements AutoCloseable {
         return at;
     }
 
+    private void returnWindow() {
+        if (window.capacity() > 0) SPARE_WINDOW.set(window);
+    }
+
     /// A transaction marker must be loaded completely, because its content follows the header.
     private boolean isMarkerCutOff(int at) {
         return EndMarker.isAt(window, at) && at + BatchHeader.sizeBytes(window, at) > window.limit();
@@ -107,6 +112,12 @@ public final class SegmentReader implements AutoCloseable {
 
     /// The buffer that [#at] refers to.
     public ByteBuffer window() {
+        if (window.capacity() > 0) return window;
+        ByteBuffer spare = SPARE_WINDOW.get();
+        SPARE_WINDOW.remove();
+        window = (spare == null ? ByteBuffer.allocateDirect(WINDOW_BYTES) : spare)
+                .clear()
+                .limit(0);
         return window;
     }
 
@@ -116,13 +127,13 @@ public final class SegmentReader implements AutoCloseable {
 
     /// Ends the read but keeps the file acquired. The caller must release it.
     public DiskFile detachFile() {
-        SPARE_WINDOW.set(window);
+        returnWindow();
         return file;
     }
 
     @Override
     public void close() {
         segment.file().release();
-        SPARE_WINDOW.set(window);
+        returnWindow();
     }
 }

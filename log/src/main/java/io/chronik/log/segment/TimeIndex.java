@@ -78,8 +78,8 @@ public final class TimeIndex {
         return low == 0 ? baseOffset : baseOffset + snapshot.relativeOffsets[low - 1];
     }
 
-    void writeTo(ByteBuffer target, int entryCount) {
-        for (int i = 0; i < entryCount; i++) {
+    void writeTo(ByteBuffer target, int from, int to) {
+        for (int i = from; i < to; i++) {
             target.putLong(entries.timestamps[i]);
             target.putInt(entries.relativeOffsets[i]);
         }

@@ -1,8 +1,11 @@
 package io.chronik.log.sync;
 
 import io.chronik.log.disk.Disk;
+import io.chronik.log.file.Tail;
+import io.chronik.log.file.TailWriter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,7 +53,13 @@ public final class AdaptiveSync implements SyncStrategy {
 
     public static void syncTogether(Disk.FileSystemSync fileSystem, List<SyncTask> tasks) throws IOException {
         try {
-            for (SyncTask task : tasks) task.beforeFileSystemSync();
+            List<Tail> tails = new ArrayList<>(tasks.size());
+            for (SyncTask task : tasks) {
+                task.beforeFileSystemSync();
+                Tail tail = task.tail();
+                if (tail != null) tails.add(tail);
+            }
+            Tail.writeAll(tails, TailWriter.Pace.AT_ONCE);
             fileSystem.sync();
         } catch (IOException | RuntimeException | Error e) {
             for (SyncTask task : tasks) task.onSyncFailed(e);

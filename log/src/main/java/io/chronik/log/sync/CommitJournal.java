@@ -1,8 +1,10 @@
 package io.chronik.log.sync;
 
+import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.file.TailWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -18,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes small appends to many logs durable with one write and one fsync of a single file, `<data>/commit-journal`
-/// (ADR 0019). The bytes have already been written to the segment files, but not fsynced. Those files are fsynced
+/// (ADR 0019). The bytes are in the logs' tails or in the page cache. The segment files are written and fsynced
 /// later, once for many group commits. After a crash in between, [JournalReplay] copies the bytes into the segment
-/// files again before any log is opened.
+/// files before any log is opened.
 ///
 /// ## Layout
 ///
@@ -61,6 +63,10 @@ public final class CommitJournal implements AutoCloseable {
     private final Disk disk;
     private final Path dataDir;
     private final int halfBytes;
+
+    /// The most segment files that one half keeps open.
+    private final int maxSegments;
+
     /// Runs the slow work: creating the file, and fsyncing the segment files of a half.
     private final BackgroundExecutor background;
 
@@ -83,6 +89,7 @@ public final class CommitJournal implements AutoCloseable {
     /// Whether the segment files of the inactive half are being fsynced.
     private boolean syncing;
 
+    private volatile JournalRecord.Format format = JournalRecord.Format.PAGES;
     private long session;
     private long nextSequence;
     private long resets;
@@ -95,20 +102,21 @@ public final class CommitJournal implements AutoCloseable {
         NONE
     }
 
-    /// A `halfBytes` of 0 disables the journal. `sessionIds` returns numbers that no other process start has used.
+    /// `sessionIds` returns numbers that no other process start has used.
     /// `failure` holds the directory's first fsync failure, and `onSyncFailed` is told of failures on the
     /// background thread.
     public CommitJournal(
             Disk disk,
             Path dataDir,
-            int halfBytes,
+            LogStoreOptions options,
             BackgroundExecutor background,
             LongSupplier sessionIds,
             AtomicReference<Throwable> failure,
             Consumer<Throwable> onSyncFailed) {
         this.disk = disk;
         this.dataDir = dataDir;
-        this.halfBytes = halfBytes;
+        this.halfBytes = options.journalHalfBytes();
+        this.maxSegments = Math.max(1_000, options.maxOpenFiles() / 2);
         this.background = background;
         this.sessionIds = sessionIds;
         this.failure = failure;
@@ -132,6 +140,12 @@ public final class CommitJournal implements AutoCloseable {
             background.execute(this::create);
         }
         return state == State.READY;
+    }
+
+    /// From now on, records are padded only to the device's sectors. Earlier releases cannot replay those, so call
+    /// this only when a rollback is no longer possible.
+    public void useSectors() {
+        format = JournalRecord.Format.SECTORS;
     }
 
     private Path path() {
@@ -196,9 +210,8 @@ public final class CommitJournal implements AutoCloseable {
     public synchronized List<SyncTask> sync(List<SyncTask> tasks) throws IOException {
         long bytes = 0;
         for (SyncTask task : tasks) bytes += task.bytes();
-        long size = JournalRecord.sizeBytes(tasks.size(), bytes);
-        if (size > MAX_RECORD_BYTES || tasks.size() > JournalHalf.MAX_SEGMENTS || !makeRoom((int) size, tasks))
-            return tasks;
+        long size = JournalRecord.maxSizeBytes(tasks.size(), bytes);
+        if (size > MAX_RECORD_BYTES || tasks.size() > maxSegments || !makeRoom((int) size, tasks)) return tasks;
         // Allocated here rather than in open(), where it would delay a restart after a crash.
         if (size > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_RECORD_BYTES);
         List<SyncTask> others = new ArrayList<>();
@@ -228,7 +241,7 @@ public final class CommitJournal implements AutoCloseable {
     /// the journal cannot take the record.
     private boolean makeRoom(int size, List<SyncTask> tasks) throws IOException {
         JournalHalf half = halves[active];
-        boolean full = half.usedBytes + size > halfBytes || !half.canKeepOpen(tasks);
+        boolean full = half.usedBytes + size > halfBytes || !half.canCover(tasks, maxSegments);
         if (full && state == State.READY) {
             awaitSyncing();
             if (state == State.READY && half == halves[active]) switchHalves();
@@ -239,43 +252,41 @@ public final class CommitJournal implements AutoCloseable {
     /// Keeps the part's segment file open until it is fsynced. Returns false if the segment has been deleted.
     private boolean keepOpen(JournalPart part) throws IOException {
         JournalHalf half = halves[active];
-        if (half.unsynced.containsKey(part.segment())) return true;
+        if (half.covers(part)) return true;
         try {
             var _ = part.segment().file().acquire();
         } catch (NoSuchFileException e) {
             if (!part.segment().isDeleted()) throw e;
             return false;
         }
-        if (half.unsynced.isEmpty()) switchWhenOld(turn);
-        half.unsynced.put(part.segment(), part.from());
+        if (half.unsynced().isEmpty()) switchWhenOld(turn);
+        half.add(part);
         return true;
     }
 
     private void writeRecord(List<JournalPart> parts) throws IOException {
         Throwable earlier = failure.get();
         if (earlier != null) throw new IOException("an earlier fsync in this data directory failed", earlier);
-        JournalRecord.begin(buffer, session, nextSequence, neededFrom(), parts.size());
+        JournalRecord.begin(buffer, format, session, nextSequence, neededFrom(), parts.size());
         for (JournalPart part : parts) JournalRecord.add(buffer, part);
-        for (JournalPart part : parts) part.segment().file().readUnsynced(part.from(), part.to(), buffer);
-        JournalRecord.finish(buffer);
+        for (JournalPart part : parts) part.segment().file().read(part.from(), part.to(), buffer);
         writeBuffer();
-        for (JournalPart part : parts) {
-            halves[active].unsynced.put(part.segment(), part.to());
-            part.mark().onJournaled(resets);
-        }
+        for (JournalPart part : parts) part.mark().onJournaled(resets);
     }
 
     private long neededFrom() {
         JournalHalf earlier = halves[1 - active];
-        return earlier.unsynced.isEmpty() ? halves[active].neededFrom : earlier.neededFrom;
+        return earlier.unsynced().isEmpty() ? halves[active].neededFrom : earlier.neededFrom;
     }
 
     private void writeBuffer() throws IOException {
         DiskFile open = file;
         if (open == null) throw new IOException("the commit journal is closed");
         JournalHalf half = halves[active];
+        long position = (long) active * halfBytes + half.usedBytes;
+        JournalRecord.finish(buffer, open.alignmentBytes(), position);
         int size = buffer.limit();
-        open.write(buffer, (long) active * halfBytes + half.usedBytes);
+        open.write(buffer, position);
         open.sync();
         half.usedBytes += size;
         nextSequence++;
@@ -310,7 +321,7 @@ public final class CommitJournal implements AutoCloseable {
 
     private void syncFiles(JournalHalf full) {
         try {
-            segmentSync.sync(full.unsynced);
+            segmentSync.sync(full.unsynced(), TailWriter.Pace.IN_PIECES);
             synchronized (this) {
                 full.onFilesSynced();
             }
@@ -348,7 +359,7 @@ public final class CommitJournal implements AutoCloseable {
     private void reset() throws IOException {
         awaitSyncing();
         if (state != State.READY) return;
-        segmentSync.sync(halves[active].unsynced);
+        segmentSync.sync(halves[active].unsynced(), TailWriter.Pace.AT_ONCE);
         halves[active].onFilesSynced();
         writeReset();
     }
@@ -357,8 +368,7 @@ public final class CommitJournal implements AutoCloseable {
         if (halves[active].usedBytes + JournalRecord.PAGE_BYTES > halfBytes) turn();
         halves[active].neededFrom = nextSequence;
         try {
-            JournalRecord.begin(buffer, session, nextSequence, nextSequence, 0);
-            JournalRecord.finish(buffer);
+            JournalRecord.begin(buffer, format, session, nextSequence, nextSequence, 0);
             writeBuffer();
         } catch (IOException | RuntimeException e) {
             failure.compareAndSet(null, e);

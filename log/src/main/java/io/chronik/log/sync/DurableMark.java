@@ -1,5 +1,9 @@
 package io.chronik.log.sync;
 
+import io.chronik.log.segment.Segment;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// How far a log is durable, in its segment files or in the [CommitJournal]. The syncer updates it immediately,
 /// whereas the log's lane learns of a sync later, so the next group commit can start from here. Thread-safe.
 public final class DurableMark {
@@ -12,6 +16,12 @@ public final class DurableMark {
 
     /// The journal's reset count when this log was last journaled. Guarded by the journal's monitor.
     private long journaledAfter = NEVER;
+
+    /// The list of a journal half that `listed` was last added to. This spares the journal a lookup for each log
+    /// in each group commit. Guarded by the journal's monitor.
+    private @Nullable List<Segment> listedIn;
+
+    private @Nullable Segment listed;
 
     /// A byte position in the segment that starts at `segmentBase`; it includes all earlier segments.
     /// `writtenBytes` is how much the log had written since it was opened.
@@ -38,6 +48,16 @@ public final class DurableMark {
     /// Call before the files are truncated.
     public void onTruncation(long newGeneration) {
         generation = newGeneration;
+    }
+
+    void onListedIn(List<Segment> list, Segment segment) {
+        listedIn = list;
+        listed = segment;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each turn of a half has a list of its own.
+    boolean isListedIn(List<Segment> list, Segment segment) {
+        return listedIn == list && listed == segment;
     }
 
     void onJournaled(long resets) {

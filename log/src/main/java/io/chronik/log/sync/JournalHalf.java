@@ -1,41 +1,49 @@
 package io.chronik.log.sync;
 
 import io.chronik.log.segment.Segment;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// The state of one half of the [CommitJournal]. Guarded by the journal's monitor.
 final class JournalHalf {
-    /// The most segment files that one half keeps open.
-    static final int MAX_SEGMENTS = 1_000;
-
     int usedBytes;
 
     /// The sequence number of the first record in this half that would have to be replayed.
     long neededFrom;
 
-    /// The segments that this half covers and that have not been fsynced since, each with its journaled end
-    /// position. Their files are kept open, because a failed write-back is reported to open descriptors.
-    final Map<Segment, Integer> unsynced = new LinkedHashMap<>();
+    /// The segments that this half covers and that have not been fsynced since. Their files are kept open, because
+    /// a failed write-back is reported to open descriptors.
+    private List<Segment> unsynced = new ArrayList<>();
 
-    boolean canKeepOpen(List<SyncTask> tasks) {
-        int free = MAX_SEGMENTS - unsynced.size();
-        return tasks.size() <= free
-                || tasks.stream().filter(task -> !keepsOpen(task)).count() <= free;
+    List<Segment> unsynced() {
+        return unsynced;
     }
 
-    private boolean keepsOpen(SyncTask task) {
-        return task.journalPart()
-                .filter(part -> unsynced.containsKey(part.segment()))
-                .isPresent();
+    boolean covers(JournalPart part) {
+        return part.mark().isListedIn(unsynced, part.segment());
+    }
+
+    /// The caller has acquired the file of the part's segment.
+    void add(JournalPart part) {
+        unsynced.add(part.segment());
+        part.mark().onListedIn(unsynced, part.segment());
+    }
+
+    /// Whether the half would cover at most `maxSegments` with `tasks`.
+    boolean canCover(List<SyncTask> tasks, int maxSegments) {
+        int free = maxSegments - unsynced.size();
+        return tasks.size() <= free
+                || tasks.stream()
+                                .filter(task ->
+                                        task.journalPart().filter(this::covers).isEmpty())
+                                .count()
+                        <= free;
     }
 
     void onFilesSynced() {
-        unsynced.forEach((segment, to) -> {
-            segment.onFileSynced(to);
-            segment.file().release();
-        });
+        for (Segment segment : unsynced) segment.file().release();
         unsynced.clear();
+        // A new list, because the logs remember the one that they were added to.
+        unsynced = new ArrayList<>(0);
     }
 }

@@ -16,7 +16,7 @@ final class JournalPolicy {
     /// More data accumulates during a large group commit, so the limits are doubled for the next one.
     private boolean lastWasLarge;
 
-    /// Call once for each group commit, in order. `direct` means that all of its logs use direct I/O.
+    /// Call once for each group commit, in order. `direct` means that its first log uses direct I/O.
     boolean isSmall(int logs, long bytes, boolean direct) {
         int times = lastWasLarge ? 2 : 1;
         long least = direct ? DIRECT_BYTES : (long) times * CACHED_BYTES;

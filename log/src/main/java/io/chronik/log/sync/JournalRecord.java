@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 
-/// One group commit in the [CommitJournal], as it is stored: whole pages, big-endian.
+/// One group commit in the [CommitJournal], as it is stored: big-endian, and padded with zeros.
 ///
 ///     magic 8 | session 8 | sequence 8 | bytes 4 | parts 4 | crc32c 4    the checksum is of all the other bytes
 ///     needed from 8
@@ -21,7 +21,6 @@ import org.apache.kafka.common.Uuid;
 /// `needed from` is its own sequence number.
 record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes, List<Entry> entries) {
     static final int PAGE_BYTES = Disk.PAGE_BYTES;
-    private static final long MAGIC = 0x6368_726f_6e4a_7232L; // "chronJr2"
     private static final int HEADER_BYTES = 44;
     private static final int SIZE_AT = 24;
     private static final int PARTS_AT = 28;
@@ -30,6 +29,27 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
     private static final int ENTRY_BYTES = 36;
     private static final byte[] ZEROS = new byte[PAGE_BYTES];
 
+    /// The versions of the format, which the magic tells apart. A journal may hold records of both.
+    enum Format {
+        /// "chronJr2": a record is whole pages.
+        PAGES(0x6368_726f_6e4a_7232L, PAGE_BYTES),
+        /// "chronJr3": a record is whole sectors. Its checksum also covers its position in the journal, so that a
+        /// copy of a record in a user's data is not taken for one.
+        SECTORS(0x6368_726f_6e4a_7233L, Disk.SECTOR_BYTES);
+
+        private final long magic;
+        private final int alignmentBytes;
+
+        Format(long magic, int alignmentBytes) {
+            this.magic = magic;
+            this.alignmentBytes = alignmentBytes;
+        }
+
+        private static Format of(long magic) {
+            return magic == PAGES.magic ? PAGES : SECTORS;
+        }
+    }
+
     JournalRecord {
         entries = List.copyOf(entries);
     }
@@ -37,17 +57,20 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
     /// One part: `bytes` bytes of a segment file from `position` on. They are stored at `dataAt` in the record.
     record Entry(Uuid topicId, int partition, long segmentBase, int position, int bytes, int dataAt) {}
 
-    /// The size of a record with `parts` parts and `bytes` bytes of data, rounded up to whole pages.
-    static long sizeBytes(int parts, long bytes) {
-        long size = HEADER_BYTES + (long) parts * ENTRY_BYTES + bytes;
-        return (size + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+    /// The most that a record with `parts` parts and `bytes` bytes of data takes, in any format.
+    static long maxSizeBytes(int parts, long bytes) {
+        return Math.ceilDiv(HEADER_BYTES + (long) parts * ENTRY_BYTES + bytes, PAGE_BYTES) * PAGE_BYTES;
     }
 
     /// Starts a record in `buffer`, discarding its content. The caller then calls [#add] for each part, appends the
     /// parts' bytes in the same order, and calls [#finish].
-    static void begin(ByteBuffer buffer, long session, long sequence, long neededFrom, int parts) {
+    static void begin(ByteBuffer buffer, Format format, long session, long sequence, long neededFrom, int parts) {
         buffer.clear();
-        buffer.putLong(MAGIC).putLong(session).putLong(sequence).putInt(0).putInt(parts);
+        buffer.putLong(format.magic)
+                .putLong(session)
+                .putLong(sequence)
+                .putInt(0)
+                .putInt(parts);
         buffer.putLong(NEEDED_FROM_AT, neededFrom);
         buffer.position(HEADER_BYTES);
     }
@@ -59,30 +82,37 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
         buffer.putInt(part.from()).putInt(part.bytes());
     }
 
-    /// Pads the record, sets its size and CRC, and flips `buffer` for writing.
-    static void finish(ByteBuffer buffer) {
+    /// Pads the record as its format and the file require, sets its size and CRC, and flips `buffer` for writing at
+    /// `position`.
+    static void finish(ByteBuffer buffer, int fileAlignmentBytes, long position) {
+        int alignmentBytes = Math.max(fileAlignmentBytes, Format.of(buffer.getLong(0)).alignmentBytes);
         int end = buffer.position();
-        int size = (int) sizeBytes(0, end - HEADER_BYTES);
+        int size = Math.ceilDiv(end, alignmentBytes) * alignmentBytes;
         buffer.put(ZEROS, 0, size - end);
         buffer.flip();
         buffer.putInt(SIZE_AT, size);
-        buffer.putInt(CRC_AT, checksum(buffer, size));
+        buffer.putInt(CRC_AT, checksum(buffer, size, position));
     }
 
-    /// The size that the record starting at `page` declares, or 0 if no record starts there.
-    static int claimedBytes(ByteBuffer page) {
-        if (page.remaining() < HEADER_BYTES || page.getLong(page.position()) != MAGIC) return 0;
-        int size = page.getInt(page.position() + SIZE_AT);
-        return size > 0 && size % PAGE_BYTES == 0 ? size : 0;
+    /// The size that the record at `at` of `buffer` declares, or 0 if no record starts there. `position` is that
+    /// place in the journal.
+    static int claimedBytes(ByteBuffer buffer, int at, long position) {
+        if (buffer.limit() - at < HEADER_BYTES) return 0;
+        long magic = buffer.getLong(at);
+        Format format = Format.of(magic);
+        if (magic != format.magic || position % format.alignmentBytes != 0) return 0;
+        int size = buffer.getInt(at + SIZE_AT);
+        return size > 0 && size % format.alignmentBytes == 0 ? size : 0;
     }
 
-    /// Empty if the record is torn or corrupt. `buffer` must hold exactly the declared size.
-    static Optional<JournalRecord> parse(ByteBuffer buffer) {
+    /// Empty if the record at `position` of the journal is torn or corrupt. `buffer` must hold exactly the declared
+    /// size.
+    static Optional<JournalRecord> parse(ByteBuffer buffer, long position) {
         int size = buffer.limit();
-        if (size < HEADER_BYTES || claimedBytes(buffer) != size) return Optional.empty();
+        if (size < HEADER_BYTES || claimedBytes(buffer, 0, position) != size) return Optional.empty();
         int parts = buffer.getInt(PARTS_AT);
-        if (parts < 0 || sizeBytes(parts, 0) > size) return Optional.empty();
-        if (buffer.getInt(CRC_AT) != checksum(buffer, size)) return Optional.empty();
+        if (parts < 0 || HEADER_BYTES + (long) parts * ENTRY_BYTES > size) return Optional.empty();
+        if (buffer.getInt(CRC_AT) != checksum(buffer, size, position)) return Optional.empty();
         List<Entry> entries = new ArrayList<>(parts);
         int dataAt = HEADER_BYTES + parts * ENTRY_BYTES;
         for (int i = 0; i < parts; i++) {
@@ -97,10 +127,10 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
                 buffer.getLong(8), buffer.getLong(16), buffer.getLong(NEEDED_FROM_AT), size, entries));
     }
 
-    private static int checksum(ByteBuffer buffer, int size) {
+    private static int checksum(ByteBuffer buffer, int size, long position) {
         CRC32C crc = new CRC32C();
         crc.update(buffer.slice(0, CRC_AT));
         crc.update(buffer.slice(CRC_AT + 4, size - CRC_AT - 4));
-        return (int) crc.getValue();
+        return (int) (crc.getValue() ^ (buffer.getLong(0) == Format.SECTORS.magic ? position : 0));
     }
 }

@@ -135,25 +135,27 @@ public final class JournalReplay {
     /// All valid records, sorted by sequence number.
     private List<Found> records() throws IOException {
         List<Found> records = new ArrayList<>();
-        for (long at = 0; at <= sizeBytes - JournalRecord.PAGE_BYTES; ) {
-            int claimed = JournalRecord.claimedBytes(bytesAt(at, JournalRecord.PAGE_BYTES));
+        for (long at = 0; at <= sizeBytes - Disk.SECTOR_BYTES; ) {
+            int claimed = JournalRecord.claimedBytes(window, load(at, Disk.SECTOR_BYTES), at);
             boolean possible = claimed > 0 && at + claimed <= sizeBytes && claimed <= window.capacity();
-            Optional<JournalRecord> record = possible ? JournalRecord.parse(bytesAt(at, claimed)) : Optional.empty();
+            Optional<JournalRecord> record =
+                    possible ? JournalRecord.parse(window.slice(load(at, claimed), claimed), at) : Optional.empty();
             if (record.isPresent()) records.add(new Found(at, record.get()));
-            at += record.isPresent() ? claimed : JournalRecord.PAGE_BYTES;
+            at += record.isPresent() ? claimed : Disk.SECTOR_BYTES;
         }
         records.sort(Comparator.comparingLong(found -> found.record.sequence()));
         return records;
     }
 
-    /// `at` must not decrease from call to call.
-    private ByteBuffer bytesAt(long at, int count) throws IOException {
+    /// Loads `count` bytes of the journal from `at` on, and returns their index in the window. `at` must not
+    /// decrease from call to call.
+    private int load(long at, int count) throws IOException {
         if (at + count > windowAt + window.limit()) {
             windowAt = at;
             window.limit(0);
             read(at, (int) Math.min(window.capacity(), sizeBytes - at));
         }
-        return window.slice((int) (at - windowAt), count);
+        return (int) (at - windowAt);
     }
 
     /// The records that the newest one declares necessary. Any others are left from an earlier pass over the half,

@@ -1,5 +1,6 @@
 package io.chronik.log.sync;
 
+import io.chronik.log.file.Tail;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,14 +28,15 @@ public final class JournaledSync implements SyncStrategy {
 
     private boolean isForJournal(List<SyncTask> tasks) {
         long bytes = 0;
-        boolean direct = true;
-        for (SyncTask task : tasks) {
-            bytes += task.bytes();
-            direct = direct && task.isDirect();
-        }
-        if (!policy.isSmall(tasks.size(), bytes, direct)) return false;
+        for (SyncTask task : tasks) bytes += task.bytes();
+        if (!policy.isSmall(tasks.size(), bytes, isDirect(tasks.getFirst()))) return false;
         wanted = Math.min(wanted + 1, ROUNDS_BEFORE);
         return wanted == ROUNDS_BEFORE && journal.isReady();
+    }
+
+    private static boolean isDirect(SyncTask task) {
+        Tail tail = task.tail();
+        return tail != null && tail.isWrittenDirectly();
     }
 
     @Override

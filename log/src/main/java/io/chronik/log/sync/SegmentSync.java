@@ -1,10 +1,13 @@
 package io.chronik.log.sync;
 
 import io.chronik.log.disk.Disk;
+import io.chronik.log.file.Tail;
+import io.chronik.log.file.TailWriter;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -34,13 +37,18 @@ final class SegmentSync implements AutoCloseable {
         this.failure = failure;
     }
 
-    /// Makes each segment durable at least up to its position in the map.
-    void sync(Map<Segment, Integer> segments) throws IOException {
+    /// Makes everything that has been appended to `segments` durable in their files.
+    void sync(List<Segment> segments, TailWriter.Pace pace) throws IOException {
+        List<Tail> tails = new ArrayList<>(segments.size());
+        for (Segment segment : segments) {
+            Tail tail = segment.file().tail();
+            if (tail != null) tails.add(tail);
+        }
+        Tail.writeAll(tails, pace);
         if (segments.size() >= MANY && fileSystem().isPresent()) {
-            for (var upTo : segments.entrySet()) upTo.getKey().file().writeOutTo(upTo.getValue());
             syncAll(fileSystem().get());
         } else {
-            for (Segment segment : segments.keySet()) segment.file().sync(failure);
+            for (Segment segment : segments) segment.file().sync(failure);
         }
     }
 

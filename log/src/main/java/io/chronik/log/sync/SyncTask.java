@@ -1,7 +1,9 @@
 package io.chronik.log.sync;
 
+import io.chronik.log.file.Tail;
 import java.io.IOException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// One partition's share of a group commit: every byte that it wrote before the task was taken. A syncer thread
 /// makes it durable in one of three ways, and then hands the task back to the partition's lane:
@@ -15,12 +17,13 @@ public interface SyncTask {
 
     long bytes();
 
-    /// Whether its bytes are written with direct I/O.
-    boolean isDirect();
+    /// The tail that may hold bytes which the file does not have yet.
+    @Nullable
+    Tail tail();
 
     void sync() throws IOException;
 
-    /// Writes out whatever the file system does not have yet. Throws if an earlier fsync failed.
+    /// Gives the file system whatever it needs apart from the [#tail()]. Throws if an earlier fsync failed.
     void beforeFileSystemSync() throws IOException;
 
     /// All earlier writes are durable, including directory entries.

@@ -16,10 +16,12 @@ import io.chronik.log.read.LogView;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -50,7 +52,8 @@ class LinuxDirectWritesTest {
             int files = 70;
             byte[] content = new byte[files * BLOCK];
             new Random(1).nextBytes(content);
-            ByteBuffer memory = writes.allocate(content.length).put(0, content);
+            ByteBuffer memory =
+                    new FileDisk().memory(directory, content.length).bytes().put(0, content);
             List<Write> all = new ArrayList<>();
             for (int i = 0; i < files; i++) {
                 int file = writes.open(Files.createFile(directory.resolve("file-" + i)));
@@ -77,7 +80,8 @@ class LinuxDirectWritesTest {
         try (DirectWrites writes = new FileDisk().directWrites(directory)) {
             int file = writes.open(Files.createFile(directory.resolve("file")));
             writes.reserve(file, 0, 4 * BLOCK);
-            List<ByteBuffer> block = List.of(writes.allocate(BLOCK));
+            List<ByteBuffer> block =
+                    List.of(new FileDisk().memory(directory, BLOCK).bytes());
             List<Write> oneNotAligned = List.of(new Write(file, 0, block), new Write(file, BLOCK + 1, block));
 
             assertThatThrownBy(() -> writes.write(oneNotAligned)).isInstanceOf(IOException.class);
@@ -88,8 +92,8 @@ class LinuxDirectWritesTest {
     @Test
     void readersOfTheFileSeeWhatWasAppendedWhileTailsComeAndGo() throws Exception {
         // Given: readers do not keep a log from its next tail.
-        TestLogs logs =
-                new TestLogs(new FileDisk(), directory).with(new TailLimits(BLOCK, 2 * BLOCK, 64, 1 << 16, 1, 0, 0));
+        TestLogs logs = new TestLogs(new FileDisk(), directory)
+                .with(new TailLimits(64 * BLOCK, 1, true, BLOCK, 2 * BLOCK, 1 << 16, 1, 0, 0));
         PartitionLog log = logs.open(LogSettings.defaults());
         int rounds = Integer.getInteger("chronik.log.rounds", 400);
         int withZeros = 0;
@@ -133,11 +137,13 @@ class LinuxDirectWritesTest {
         return (offset + ",").repeat((int) (1 + offset * 617 % 2000));
     }
 
-    /// As sendfile reads it. Returns how many records there are.
+    /// As a response reads it. Returns how many records there are.
     private static int checkFile(LogView view, long offset) throws IOException {
         try (LogSlice slice = view.read(offset, view.endOffset(), 1 << 30, true)) {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
-            slice.channel().orElseThrow().read(bytes, slice.filePosition());
+            Optional<FileChannel> channel = slice.channel();
+            if (channel.isPresent()) channel.get().read(bytes, slice.filePosition());
+            else slice.copyTo(bytes);
             List<String> expected = new ArrayList<>();
             for (long at = offset; at < view.endOffset(); at++) expected.add(at + "=" + valueAt(at));
             assertThat(Batches.values(bytes.flip())).isEqualTo(expected);

@@ -11,7 +11,6 @@ import io.chronik.log.TestLogs;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.file.PartitionDirectory;
-import io.chronik.log.file.UnsyncedBytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -94,29 +93,6 @@ class CommitJournalTest {
     }
 
     @Test
-    void smallAppendsAreJournaledWithoutBeingReadBack() throws IOException {
-        // Given: one of them comes while the group commit before is under way.
-        PartitionLog log = open.getFirst();
-        assertThat(logs.journal().isReady()).isTrue();
-        disk.faults((operation, _) -> {
-            if (operation == SimulatedDisk.Operation.READ) throw new IOException("not to be read");
-        });
-        append(log, "second");
-        SyncTask task = log.syncTask();
-        append(log, "third");
-        assertThat(logs.journal().sync(List.of(task))).isEmpty();
-        log.onSynced(task);
-        append(log, "fourth");
-
-        // When
-        journal(log);
-
-        // Then
-        disk.faults(SimulatedDisk.Faults.NONE);
-        assertThat(valuesAfterPowerCut(0)).containsExactly("0=first", "1=second", "2=third", "3=fourth");
-    }
-
-    @Test
     void aGroupCommitMayFollowBeforeTheOwnerHasHeardOfTheLast() throws IOException {
         PartitionLog log = open.getFirst();
         assertThat(logs.journal().isReady()).isTrue();
@@ -130,8 +106,8 @@ class CommitJournalTest {
     }
 
     @Test
-    void whatIsTooMuchToKeepIsReadBack() throws IOException {
-        String large = "x".repeat(UnsyncedBytes.MAX_BYTES);
+    void aLogWithoutATailIsReadBack() throws IOException {
+        String large = "x".repeat(4096);
         for (String value : List.of("before", large, "after")) append(open.getFirst(), value);
 
         journal(open.getFirst());
@@ -184,7 +160,7 @@ class CommitJournalTest {
         journal(open.get(1));
         byte[] journal = disk.content(DATA.resolve(CommitJournal.FILE));
         int firstRound = JournalRecord.PAGE_BYTES;
-        assertThat(JournalRecord.claimedBytes(ByteBuffer.wrap(journal, firstRound, JournalRecord.PAGE_BYTES)))
+        assertThat(JournalRecord.claimedBytes(ByteBuffer.wrap(journal), firstRound, firstRound))
                 .isEqualTo(JournalRecord.PAGE_BYTES);
 
         // When

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.base.Wakeups;
+import io.chronik.log.file.Tail;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,8 +67,8 @@ class GroupCommitSyncerTest {
         }
 
         @Override
-        public boolean isDirect() {
-            return false;
+        public @Nullable Tail tail() {
+            return null;
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.chronik.server.config;
 
+import io.chronik.log.config.TailOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public record NodeConfig(
             int maxFetchBytes,
             int maxDescribedPartitions) {}
 
-    public record Storage(Path directory, long retentionCheckMs, long producerIdExpirationMs, boolean directWrites) {}
+    public record Storage(Path directory, long retentionCheckMs, long producerIdExpirationMs, TailOptions tails) {}
 
     /// The defaults of new topics. A replication factor of 0 means the number of nodes, at most 3.
     public record Topics(int partitions, int replicationFactor, boolean autoCreate, boolean deletable) {

@@ -1,5 +1,6 @@
 package io.chronik.server.metrics;
 
+import io.chronik.log.LogStore;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.ProduceMeter;
 import io.chronik.server.memory.NodeMemory;
@@ -75,6 +76,10 @@ public final class NodeMetrics {
     /// Every scrape calls `collector` from now on. Any thread.
     public void register(MetricCollector collector) {
         collectors.add(collector);
+    }
+
+    public void watch(LogStore store) {
+        register(families -> MemoryMetrics.collect(families, store.tailUsage()));
     }
 
     public void watch(NodeMemory limited) {

@@ -3,6 +3,7 @@ package io.chronik.server.recovery;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.Disk;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ final class OpenStores implements AutoCloseable {
     private final List<SurvivorLogs> logs = new ArrayList<>();
 
     OpenStores(List<SurvivorDirectory> directories, Disk disk, long nowMs) {
-        LogStoreOptions options = LogStoreOptions.defaults().withTails(false);
+        LogStoreOptions options = LogStoreOptions.defaults().withTails(TailOptions.NONE);
         try {
             for (SurvivorDirectory directory : directories) {
                 // LogRepair syncs each log itself, and sees a failure there.

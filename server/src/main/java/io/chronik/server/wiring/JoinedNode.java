@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.controller.PeerProbe;
@@ -55,6 +56,10 @@ public record JoinedNode(
         metadata.addListener(memory);
         metadata.addListener(
                 new HeapReport(memory.limits(), metadata, resources.lanes().lane("heap report")));
+        metadata.addListener(delta -> {
+            if (MetadataVersions.finalized(delta.after()) >= MetadataVersions.OPERATIONS)
+                resources.store().useNewestFormats();
+        });
         metadata.addListener(replicas.throttles());
         metadata.addListener(new IgnoredSettingsLog(LOG::warn));
         metadata.addListener(

@@ -84,6 +84,7 @@ public record NodeResources(
                 Runtime.getRuntime().maxMemory(),
                 config.settings().set());
         context.metrics().watch(memory);
+        context.metrics().watch(store);
         // Not logged earlier, so that a start that is rejected prints only the reason.
         node.http()
                 .address()
@@ -120,7 +121,7 @@ public record NodeResources(
                 storage.directory(),
                 LogStoreOptions.defaults()
                         .withProducerIdExpirationMs(storage.producerIdExpirationMs())
-                        .withTails(storage.directWrites()),
+                        .withTails(storage.tails()),
                 new SyncListener(node.context().metrics(), node.fatal()));
     }
 

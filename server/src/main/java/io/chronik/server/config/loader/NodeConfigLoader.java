@@ -2,6 +2,7 @@ package io.chronik.server.config.loader;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.log.config.TailOptions;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Printable;
 import io.chronik.server.config.ClusterConfig;
@@ -156,7 +157,8 @@ public final class NodeConfigLoader {
                 path(directories.isEmpty() ? "" : directories.getFirst(), problems),
                 settings.longNumber("log.retention.check.interval.ms"),
                 settings.longNumber("producer.id.expiration.ms"),
-                settings.flag("chronik.direct.writes.enable"));
+                TailOptions.of(
+                        settings.number("chronik.tail.memory.bytes"), settings.flag("chronik.direct.writes.enable")));
     }
 
     private static Path path(String text, List<String> problems) {

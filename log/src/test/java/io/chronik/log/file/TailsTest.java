@@ -23,56 +23,57 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Which logs are written with direct I/O, and what becomes of them. Crashes are in [CrashSimulation].
-class DirectTailsTest {
+/// What tails keep in memory, and when they write it. Crashes are in [CrashSimulation].
+class TailsTest {
     private static final LogSettings SETTINGS = TestSettings.segmentBytes(1 << 20);
-    private static final TailLimits LIMITS = new TailLimits(512, 1024, 80, 8192, 1000, 100_000, 30_000);
+    private static final TailLimits LIMITS = new TailLimits(128 << 10, 20, true, 512, 1024, 8192, 2, 100_000, 0);
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"))
             .with(LIMITS)
             .with(LogStoreOptions.defaults().withJournalHalfBytes(64 << 10));
-    private final PartitionLog log = logs.open(SETTINGS);
-    private long nowMs = 10_000;
+    private PartitionLog log = logs.open(SETTINGS);
+    private final long nowMs = 10_000;
+
+    @BeforeEach
+    void withMemoryAndADurableSegment() throws IOException {
+        appendAndSync(log, 10);
+        logs.runTailWork();
+    }
 
     @Test
-    void aBusyLogThatNobodyReadsIsWrittenDirectly() throws IOException {
+    void aBusyLogIsWrittenDirectly() throws IOException {
         assertThat(writesDirectlyWhenBusy()).isTrue();
     }
 
     @Test
-    void aGroupCommitKnowsWhichWayALogTakes() throws IOException {
-        append(log, 10);
-        assertThat(log.syncTask().isDirect()).isFalse();
-
-        appendAndSync(log, LIMITS.busyBytes());
-        append(log, 10);
-
-        assertThat(log.syncTask().isDirect()).isTrue();
-    }
-
-    @Test
-    void aSlowLogStaysInThePageCache() throws IOException {
+    void aQuietLogIsWrittenWithEachAppend() throws IOException {
         for (int i = 0; i < 10; i++) {
-            nowMs += 600;
-            appendAndSync(log, 300);
+            append(log, 300);
+            assertThat(disk.size(logs.segment(0))).isEqualTo(log.view().sizeBytes());
+            TestLogs.sync(log);
+            logs.runTailWork();
         }
 
-        assertThat(writesDirectly()).isFalse();
+        assertThat(logs.tails().usage().tails()).isOne();
     }
 
     @Test
-    void aLogThatIsReadStaysInThePageCacheUntilItsReadersAreLongGone() throws IOException {
-        appendAndSync(log, 1000);
-
-        assertThat(TestLogs.readAll(log.view(), 0)).hasSize(1);
-
-        assertThat(writesDirectlyWhenBusy()).isFalse();
-        assertThat(writesDirectlyWhenBusy()).isFalse();
-        nowMs += LIMITS.unreadMs();
+    void theJournalAndAConsumerOfABusyLogDoNotTouchItsFile() throws IOException {
+        assertThat(logs.journal().isReady()).isTrue();
         assertThat(writesDirectlyWhenBusy()).isTrue();
+        long offset = log.view().endOffset();
+        disk.faults((operation, path) -> {
+            if (path.equals(logs.segment(0))) throw new AssertionError(operation);
+        });
+
+        append(log, 10);
+        assertThat(logs.journal().sync(List.of(log.syncTask()))).isEmpty();
+
+        assertThat(TestLogs.readAll(log.view(), offset)).hasSize(1);
     }
 
     @Test
@@ -85,6 +86,8 @@ class DirectTailsTest {
     @Test
     void aDiskThatIsNearlyFullGivesNothingAhead() throws IOException {
         disk.capacity(500 << 20);
+        log = logs.open(SETTINGS);
+        withMemoryAndADurableSegment();
 
         assertThat(writesDirectlyWhenBusy()).isFalse();
         assertThat(disk.size(logs.segment(0))).isEqualTo(log.view().sizeBytes());
@@ -99,7 +102,7 @@ class DirectTailsTest {
         append(log, 10);
         disk.kill();
 
-        assertThat(logs.open(SETTINGS).view().endOffset()).isEqualTo(3);
+        assertThat(logs.open(SETTINGS).view().endOffset()).isEqualTo(4);
     }
 
     @Test
@@ -108,7 +111,7 @@ class DirectTailsTest {
         appendAndSync(log, 1000);
         appendAndSync(log, 1000);
         logs.runTailWork();
-        assertThat(disk.size(logs.segment(0))).isEqualTo(LIMITS.aheadBytes());
+        assertThat(disk.size(logs.segment(0))).isGreaterThan(log.view().sizeBytes());
 
         // When
         logs.runTailWork();
@@ -122,8 +125,8 @@ class DirectTailsTest {
         assertThat(logs.journal().isReady()).isTrue();
         appendAndSync(log, 1000);
 
-        for (int i = 0; i < 30; i++) appendAndSync(log, 4000);
-        for (int i = 0; i < 30; i++) appendAndJournal(log, 4000);
+        for (int i = 0; i < 40; i++) appendAndSync(log, 4000);
+        for (int i = 0; i < 40; i++) appendAndJournal(log, 4000);
 
         assertThat(writesDirectly()).isTrue();
     }
@@ -133,11 +136,11 @@ class DirectTailsTest {
         appendAndSync(log, 1000);
         append(log, 10);
 
-        appendAndSync(log, LIMITS.chunks() * LIMITS.chunkBytes());
+        appendAndSync(log, LIMITS.memoryBytes());
 
         assertThat(writesDirectly()).isFalse();
         disk.powerCut(new Random(1));
-        assertThat(TestLogs.readAll(logs.open(SETTINGS).view(), 0)).hasSize(4);
+        assertThat(TestLogs.readAll(logs.open(SETTINGS).view(), 0)).hasSize(5);
     }
 
     @Test
@@ -173,7 +176,7 @@ class DirectTailsTest {
 
         assertThat(logs.syncFailures).isEmpty();
         assertThat(writesDirectlyWhenBusy()).isFalse();
-        assertThat(TestLogs.readAll(log.view(), 0)).hasSize(4);
+        assertThat(TestLogs.readAll(log.view(), 0)).hasSize(5);
     }
 
     @Test
@@ -185,7 +188,7 @@ class DirectTailsTest {
         assertThatThrownBy(() -> TestLogs.sync(log)).isInstanceOf(FsyncFailure.class);
 
         assertThat(logs.syncFailures).isNotEmpty();
-        assertThat(log.view().durableEndOffset()).isEqualTo(1);
+        assertThat(log.view().durableEndOffset()).isEqualTo(2);
         assertThatThrownBy(() -> append(log, 10)).isInstanceOf(LogFailure.class);
     }
 
@@ -196,8 +199,7 @@ class DirectTailsTest {
     }
 
     private boolean writesDirectlyWhenBusy() throws IOException {
-        appendAndSync(log, LIMITS.busyBytes());
-        logs.runTailWork();
+        appendAndSync(log, 1000);
         return writesDirectly();
     }
 
