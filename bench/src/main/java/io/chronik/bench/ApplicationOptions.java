@@ -15,8 +15,8 @@ final class ApplicationOptions {
 
     @Option(
             names = "--app-warm-up-seconds",
-            description = "Longest wait for the JIT compilers before an app-* run, for each node"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Longest wait for the JIT compilers before a broker's first app-* run, for each node."
+                    + " Later cases wait a quarter of it (default: ${DEFAULT-VALUE}).")
     private int maxWarmUpSeconds;
 
     ApplicationOptions(double maxSeconds, int maxWarmUpSeconds) {
@@ -33,10 +33,11 @@ final class ApplicationOptions {
     }
 
     /// `round` counts the runs of the case on one broker, from 0.
-    ApplicationRun run(Case.App app, int round) {
-        WarmUpLimits warmUp = round == 0
-                ? WarmUpLimits.firstRun(app.nodes() * maxWarmUpSeconds)
-                : WarmUpLimits.repeatedRun(maxWarmUpSeconds);
+    ApplicationRun run(Case.App app, boolean coldBroker, int round) {
+        int limit = app.nodes() * maxWarmUpSeconds;
+        WarmUpLimits warmUp;
+        if (coldBroker) warmUp = WarmUpLimits.coldBroker(limit);
+        else warmUp = round == 0 ? WarmUpLimits.newLoad(limit) : WarmUpLimits.repeatedRun(limit);
         return new ApplicationRun(app, warmUp, maxSeconds);
     }
 }

@@ -124,7 +124,7 @@ final class Comparison {
         try {
             switch (each) {
                 case Case.Load load -> add(each, broker, fleet.load(broker, load, plan.seconds));
-                case Case.App app -> add(each, broker, fleet.application(broker, plan.applications.run(app, round)));
+                case Case.App app -> add(each, broker, fleet.application(broker, app, plan.applications, round));
                 case Case.Lifecycle lifecycle -> {
                     fleet.pauseAll();
                     add(each, broker, lifecycle.run().of(recipe(broker), work));

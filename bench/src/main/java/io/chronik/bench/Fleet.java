@@ -37,7 +37,8 @@ final class Fleet implements AutoCloseable {
     private final PageReservoir pages;
     private final Map<Key, Brokers> started = new LinkedHashMap<>();
 
-    private final Set<Key> warm = new HashSet<>();
+    private final Set<Key> warmForLoads = new HashSet<>();
+    private final Set<Key> warmForApplications = new HashSet<>();
 
     private record Key(String name, int nodes, boolean secured) {}
 
@@ -60,17 +61,19 @@ final class Fleet implements AutoCloseable {
     Measured load(String name, Case.Load load, double seconds) {
         Key key = new Key(name, load.nodes(), load.secured());
         Brokers brokers = runOnly(key);
-        if (warm.add(key))
+        if (warmForLoads.add(key))
             System.out.println(key.name + (key.nodes == 1 ? "" : ", " + key.nodes + " nodes")
                     + (key.secured ? ", secured" : "") + ": warmed up in " + warmUp(key, brokers.target()) + " rounds");
         return measure(brokers, load.cold(), () -> load.run().on(brokers.target(), load.nodes() * seconds));
     }
 
     /// The same for an application, which warms the broker up with its own load.
-    Measured application(String name, ApplicationRun run) {
-        Brokers brokers = runOnly(new Key(name, run.app().nodes(), false));
+    Measured application(String name, Case.App app, ApplicationOptions options, int round) {
+        Key key = new Key(name, app.nodes(), false);
+        Brokers brokers = runOnly(key);
+        ApplicationRun run = options.run(app, warmForApplications.add(key), round);
         run.prepare(brokers.target(), work);
-        boolean cold = run.app().hasBacklog();
+        boolean cold = app.hasBacklog();
         Measured measured = measure(brokers, cold, () -> run.on(brokers.target(), work));
         // Otherwise the next broker would have to reclaim these pages.
         if (cold) brokers.forgetPages();
@@ -122,7 +125,8 @@ final class Fleet implements AutoCloseable {
     void discardAll() {
         started.values().forEach(Brokers::close);
         started.clear();
-        warm.clear();
+        warmForLoads.clear();
+        warmForApplications.clear();
     }
 
     private static void awaitService(Brokers brokers) {

@@ -74,7 +74,7 @@ final class RunCommand implements Callable<Integer> {
             case Case.Load load -> load.run().on(target, seconds);
             case Case.App app ->
                 new ApplicationOptions(seconds, MAX_WARM_UP_SECONDS)
-                        .run(app.withoutExtra(), 0)
+                        .run(app.withoutExtra(), true, 0)
                         .on(target, Bench.defaultWork());
             case Case.Lifecycle _, Case.Series _ -> throw new IllegalArgumentException(each.name() + " is not a load");
         };

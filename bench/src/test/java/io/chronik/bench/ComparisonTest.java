@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.bench.Comparison.Plan;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.load.app.Workload;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,15 @@ class ComparisonTest {
                 .isEqualTo(3);
         assertThat(new Plan(1, 2, 7, 3, APPLICATIONS).times(series, Cases.CHRONIK, 0))
                 .isEqualTo(7);
+    }
+
+    @Test
+    void onlyAColdBrokerGetsTheWholeWarmUp() {
+        Case.App app = new Case.App("a", List.of(), Workload.fullSpeed(16).withReplicas(3), Case.App.Extra.NONE);
+
+        assertThat(APPLICATIONS.run(app, true, 0).warmUp().maxSeconds()).isEqualTo(120);
+        assertThat(APPLICATIONS.run(app, false, 0).warmUp().maxSeconds()).isEqualTo(30);
+        assertThat(APPLICATIONS.run(app, false, 1).warmUp().maxSeconds()).isEqualTo(3);
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.HdrHistogram.Recorder;
 /// Each period of load ends when every group has consumed every record, once and in order.
 public final class Application implements AutoCloseable {
     /// A JVM whose JIT compilers use less than this part of a core is warm.
-    private static final double IDLE_COMPILERS = 0.02;
+    private static final double IDLE_COMPILERS = 0.03;
 
     private record Group(GroupMember member, SequenceCheck check) {}
 
