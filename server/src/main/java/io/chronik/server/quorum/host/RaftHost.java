@@ -54,7 +54,6 @@ import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.raft.ReplicaKey;
-import org.apache.kafka.raft.internals.BatchMemoryPool;
 import org.apache.kafka.server.util.KafkaScheduler;
 import org.apache.kafka.snapshot.SnapshotReader;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +79,6 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftHost.class);
     private static final int SHUTDOWN_TIMEOUT_MS = 2_000;
-    private static final int RETAINED_BUFFERS = 2;
     private static final long NEVER = Long.MAX_VALUE;
 
     private final NodeIdentity identity;
@@ -149,7 +147,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                         transport,
                         guard,
                         log,
-                        new BatchMemoryPool(RETAINED_BUFFERS, KafkaRaftClient.MAX_BATCH_SIZE_BYTES),
+                        new GrowingBatchBuffers(),
                         time,
                         new LaneExpiration(timers),
                         new Random()),

@@ -91,6 +91,20 @@ class RaftClusterTest {
         }
     }
 
+    @Test
+    void aChangeLargerThanTheInitialBatchBufferIsReplicated() {
+        try (RaftCluster cluster = RaftCluster.listed(root, 3, RaftSettings.Sizes.DEFAULT)) {
+            // When
+            CompletableFuture<Long> large = cluster.leader().set("large", "x".repeat(300_000));
+            CompletableFuture<Long> small = cluster.leader().set("small", "value");
+
+            // Then
+            assertThat(large).succeedsWithin(SOON);
+            assertThat(small).succeedsWithin(SOON);
+            cluster.awaitEqualDigests();
+        }
+    }
+
     /// The library fails at it on the thread that the quorum lives on.
     @Test
     void aVoterWithoutANameForItsListenerIsRefusedAndTheQuorumGoesOn() {
