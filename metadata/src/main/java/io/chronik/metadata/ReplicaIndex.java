@@ -12,8 +12,18 @@ import org.pcollections.PMap;
 /// How many replicas of each topic each node has. It is derived from the topics, so that a node's state change need
 /// not scan all of them. It keeps a count per topic instead of the partitions, which is almost as fast and takes a
 /// hundredth of the memory.
-public record ReplicaIndex(PMap<Integer, PMap<Uuid, Integer>> counts) {
+public record ReplicaIndex(PMap<Integer, NodeReplicas> byNode) {
     static final ReplicaIndex EMPTY = new ReplicaIndex(HashTreePMap.empty());
+
+    /// `total` is the sum of `byTopic`.
+    public record NodeReplicas(PMap<Uuid, Integer> byTopic, long total) {
+        private static final NodeReplicas NONE = new NodeReplicas(HashTreePMap.empty(), 0);
+
+        private NodeReplicas plus(Uuid topic, int change) {
+            int count = byTopic.getOrDefault(topic, 0) + change;
+            return new NodeReplicas(count == 0 ? byTopic.minus(topic) : byTopic.plus(topic, count), total + change);
+        }
+    }
 
     static ReplicaIndex of(Collection<TopicImage> topics) {
         ReplicaIndex index = EMPTY;
@@ -22,19 +32,17 @@ public record ReplicaIndex(PMap<Integer, PMap<Uuid, Integer>> counts) {
     }
 
     public Set<Uuid> topicsOf(int node) {
-        return of(node).keySet();
+        return of(node).byTopic().keySet();
     }
 
     /// All replicas on `node`.
     public long replicasOn(int node) {
-        long sum = 0;
-        for (int count : of(node).values()) sum += count;
-        return sum;
+        return of(node).total();
     }
 
     /// Replicas of the topic on `node`.
     public int replicasOn(int node, Uuid topic) {
-        return of(node).getOrDefault(topic, 0);
+        return of(node).byTopic().getOrDefault(topic, 0);
     }
 
     /// Adds new partitions.
@@ -51,13 +59,12 @@ public record ReplicaIndex(PMap<Integer, PMap<Uuid, Integer>> counts) {
     }
 
     ReplicaIndex without(Uuid topic) {
-        PMap<Integer, PMap<Uuid, Integer>> changed = counts;
-        for (Map.Entry<Integer, PMap<Uuid, Integer>> node : counts.entrySet()) {
-            if (node.getValue().containsKey(topic)) {
-                changed = with(changed, node.getKey(), node.getValue().minus(topic));
-            }
+        ReplicaIndex index = this;
+        for (int node : byNode.keySet()) {
+            int count = replicasOn(node, topic);
+            if (count > 0) index = index.plus(node, topic, -count);
         }
-        return new ReplicaIndex(changed);
+        return index;
     }
 
     /// A partition of the topic has moved from the replicas `before` to `after`.
@@ -72,19 +79,12 @@ public record ReplicaIndex(PMap<Integer, PMap<Uuid, Integer>> counts) {
         return index;
     }
 
-    private PMap<Uuid, Integer> of(int node) {
-        PMap<Uuid, Integer> topics = counts.get(node);
-        return topics == null ? HashTreePMap.empty() : topics;
+    private NodeReplicas of(int node) {
+        return byNode.getOrDefault(node, NodeReplicas.NONE);
     }
 
     private ReplicaIndex plus(int node, Uuid topic, int change) {
-        int count = replicasOn(node, topic) + change;
-        PMap<Uuid, Integer> topics = count == 0 ? of(node).minus(topic) : of(node).plus(topic, count);
-        return new ReplicaIndex(with(counts, node, topics));
-    }
-
-    private static PMap<Integer, PMap<Uuid, Integer>> with(
-            PMap<Integer, PMap<Uuid, Integer>> counts, int node, PMap<Uuid, Integer> topics) {
-        return topics.isEmpty() ? counts.minus(node) : counts.plus(node, topics);
+        NodeReplicas changed = of(node).plus(topic, change);
+        return new ReplicaIndex(changed.total() == 0 ? byNode.minus(node) : byNode.plus(node, changed));
     }
 }

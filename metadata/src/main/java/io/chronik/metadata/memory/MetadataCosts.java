@@ -102,8 +102,7 @@ public final class MetadataCosts {
     /// By node id.
     static Map<Integer, Long> replicaCounts(ClusterImage image) {
         Map<Integer, Long> counts = new HashMap<>();
-        for (int node : image.replicas().counts().keySet())
-            counts.put(node, image.replicas().replicasOn(node));
+        image.replicas().byNode().forEach((node, replicas) -> counts.put(node, replicas.total()));
         return counts;
     }
 

@@ -1,6 +1,5 @@
 package io.chronik.server.wiring;
 
-import io.chronik.metadata.ClusterImage;
 import io.chronik.server.controller.MetadataService;
 import io.chronik.server.partitions.PartitionRegistry;
 import java.util.Optional;
@@ -25,17 +24,9 @@ record ReadinessCheck(
         if (controller < 0) return Optional.of("no controller; an election is under way");
         if (!membership.isRegistered())
             return Optional.of("waiting for the controller, node " + controller + ", to register this node");
-        int assigned = assigned(metadata.image());
+        long assigned = metadata.image().replicas().replicasOn(nodeId);
         int open = registry.all().size() + registry.offlineCount();
         if (open < assigned) return Optional.of("recovering logs: " + open + " of " + assigned + " are open");
         return Optional.of("the controller, node " + controller + ", has fenced this node or is not responding");
-    }
-
-    private int assigned(ClusterImage image) {
-        return image.topicsById().values().stream()
-                .mapToInt(topic -> (int) topic.partitions().stream()
-                        .filter(partition -> partition.replicas().contains(nodeId))
-                        .count())
-                .sum();
     }
 }
