@@ -271,8 +271,10 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         ControllerTasks.Voters voters =
                 ControllerTasks.Voters.of(raft, identity.internalClusterId(), settings.brokerProperties());
         BalancerTask balancer = new BalancerTask(lane, term::decideOffLane, this::diskReports, settings, catalog);
-        ControllerTasks tasks = new ControllerTasks(
-                lane, term, nodes.liveness(), settings, catalog, timeouts.balanceMs(), voters, balancer);
+        PreferredLeaderTask leaders =
+                new PreferredLeaderTask(lane, term::decideOffLane, term::newest, timeouts.balanceMs());
+        ControllerTasks tasks =
+                new ControllerTasks(lane, term, nodes.liveness(), settings, catalog, voters, balancer, leaders);
         role = new Role.Leading(
                 epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, tasks);
         nodes.begin(lastController, timeouts.fetchTimeoutMs(), controllerLostMs, probe);

@@ -11,7 +11,6 @@ import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.nodes.VoterPromotion;
 import io.chronik.metadata.controller.partitions.DrainPlan;
 import io.chronik.metadata.controller.partitions.InternalTopicGrowth;
-import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
 import io.chronik.metadata.controller.recovery.Regrowth;
 import io.chronik.metadata.controller.security.DelegationTokens;
 import io.chronik.server.quorum.MetadataLog;
@@ -45,13 +44,13 @@ final class ControllerTasks {
     private static final long TOKENS_MS = 3_600_000;
     private static final int MAX_MOVES = 20;
     private static final int MAX_REGROWING = 100;
-    private static final int MAX_ELECTIONS = 1_000;
     private static final int INTERNAL_REPLICATION_FACTOR = 3;
 
     private final Lane lane;
     private final NodeSupervision.Decisions decisions;
     private final Voters voters;
     private final BalancerTask balancer;
+    private final PreferredLeaderTask preferredLeaders;
     private final List<Task> tasks = new ArrayList<>();
     private boolean ended;
 
@@ -79,14 +78,14 @@ final class ControllerTasks {
             NodeLiveness liveness,
             ControllerSettings settings,
             ConfigCatalog catalog,
-            long balanceMs,
             Voters voters,
-            BalancerTask balancer) {
+            BalancerTask balancer,
+            PreferredLeaderTask preferredLeaders) {
+        this.preferredLeaders = preferredLeaders;
         this.balancer = balancer;
         this.voters = voters;
         this.lane = lane;
         this.decisions = decisions;
-        PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
         tasks.add(new Task(DRAIN_MS, this::moveReplicas));
         tasks.add(new Task(
                 REGROWTH_MS,
@@ -98,7 +97,6 @@ final class ControllerTasks {
                 INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));
         tasks.add(
                 new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, System.currentTimeMillis())));
-        if (balanceMs > 0) tasks.add(new Task(balanceMs, newest -> balance.next(newest, MAX_ELECTIONS)));
     }
 
     private List<Command> moveReplicas(ClusterImage newest) {
@@ -120,12 +118,14 @@ final class ControllerTasks {
 
     void begin() {
         tasks.forEach(this::schedule);
+        preferredLeaders.begin();
         scheduleVoterCheck();
     }
 
     void end() {
         ended = true;
         balancer.end();
+        preferredLeaders.end();
     }
 
     /// The next run is scheduled when this one has completed, so a controller that cannot commit does not pile up

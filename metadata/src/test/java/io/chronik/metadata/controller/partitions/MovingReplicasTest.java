@@ -166,13 +166,39 @@ class MovingReplicasTest {
         List<Command> first = balance.next(image, 2);
         ClusterImage changed = image.apply(new Command.UpdateIsr(TOPIC, 0, List.of(2, 1), 1, 2));
         ClusterImage after = applied(changed, balance.next(changed, 1));
-        ClusterImage later = applied(after, balance.next(after, 5));
+        ClusterImage backlogDone = applied(after, balance.next(after, 5));
+        ClusterImage later = applied(backlogDone, balance.next(backlogDone, 5));
 
         // Then
         assertThat(first).isEmpty();
         assertThat(leaders(after)).containsExactly(2, 1, 2);
+        assertThat(leaders(backlogDone)).containsExactly(2, 1, 1);
         assertThat(leaders(later)).containsExactly(1, 1, 1);
         assertThat(balance.next(later, 5)).isEmpty();
+    }
+
+    @Test
+    void aBacklogSkipsThePartitionsThatHaveChangedOrAreGone() {
+        // Given
+        PreferredLeaderBalancer balance = new PreferredLeaderBalancer();
+        ClusterImage image = image(null, null)
+                .apply(new Command.CreateTopic(
+                        "orders",
+                        TOPIC,
+                        Collections.nCopies(4, new PartitionImage(List.of(1, 2), List.of(1, 2), 2, 1, 1)),
+                        new TreeMap<>()));
+        balance.next(image, 1);
+        ClusterImage changed =
+                applied(image, balance.next(image, 1)).apply(new Command.UpdateIsr(TOPIC, 1, List.of(2, 1), 1, 2));
+
+        // When
+        ClusterImage after = applied(changed, balance.next(changed, 1));
+        List<Command> afterDeletion = balance.next(after.apply(new Command.DeleteTopic(TOPIC)), 1);
+
+        // Then
+        assertThat(leaders(after)).containsExactly(1, 2, 1, 2);
+        assertThat(afterDeletion).isEmpty();
+        assertThat(balance.hasBacklog()).isFalse();
     }
 
     @Test
