@@ -33,6 +33,8 @@ class FollowerReadTest extends ClusterTestBase {
     protected void setUp(NodeProcess node) {
         node.set("broker.rack", node.directory().getFileName().toString());
         node.set("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
+        // Gives this cluster the thread counts of a large machine, which no other test would cover on two cores.
+        node.jvm("-XX:ActiveProcessorCount=16");
     }
 
     @Test

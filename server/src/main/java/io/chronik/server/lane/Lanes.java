@@ -22,19 +22,17 @@ import org.slf4j.LoggerFactory;
 /// and the cause, and the node stops.
 public final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
-    private static final int WORKERS = 2;
-    /// Also the number of reads that a commit can find ahead of it at the disk.
-    private static final int DISK_READERS = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 16);
 
+    private final ThreadCounts counts = ThreadCounts.ofThisProcess();
     private final java.util.concurrent.ExecutorService workers =
-            Executors.newFixedThreadPool(WORKERS, named("chronik-worker-"));
+            Executors.newFixedThreadPool(counts.workers(), named("chronik-worker-"));
     /// Its thread exists only while there is work.
     private final ThreadPoolExecutor background = new ThreadPoolExecutor(
             1, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named("chronik-background-"));
     /// Its threads exist only while there is work. Its queue is bounded by the requests in flight.
     private final ThreadPoolExecutor diskReaders = new ThreadPoolExecutor(
-            DISK_READERS,
-            DISK_READERS,
+            counts.diskReaders(),
+            counts.diskReaders(),
             10,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),

@@ -1,7 +1,7 @@
 /// The production implementation of `Lane`, the serial executor that owns each piece of mutable state, and the few
 /// threads behind all lanes.
 ///
-/// Start reading at [CallerRunsLane], then [Lanes].
+/// Start reading at [CallerRunsLane], then [Lanes]. [ThreadCounts] sizes the pools by the machine.
 @NullMarked
 package io.chronik.server.lane;
 

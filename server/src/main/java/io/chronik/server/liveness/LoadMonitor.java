@@ -6,8 +6,9 @@ import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Samples the machine's load and ticks the node's two [clocks][LoadAwareClock]. It runs on the lane that reads
-/// heartbeats and Raft messages, so a stall of that lane counts as a pause of this node, not as silence of others.
+/// Samples the machine's load and ticks the node's two [clocks][LoadAwareClock]. Its lane passes through the
+/// threads that read heartbeats and Raft messages, so a stall of one of them counts as a pause of this node, not as
+/// silence of others.
 ///
 /// A node without peers never starts it.
 public final class LoadMonitor {

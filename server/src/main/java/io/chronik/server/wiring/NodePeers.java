@@ -10,6 +10,7 @@ import io.chronik.server.config.HostPort;
 import io.chronik.server.config.Listener;
 import io.chronik.server.config.NodeConfig;
 import io.chronik.server.impersonation.ImpersonationDispatcher;
+import io.chronik.server.lane.ThreadCounts;
 import io.chronik.server.liveness.LoadMonitor;
 import io.chronik.server.liveness.RunQueue;
 import io.chronik.server.net.NetworkMeter;
@@ -34,7 +35,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 /// knows its cluster, because it discovers the cluster through them.
 ///
 /// Client load must not delay traffic between nodes. So the listener has its own limits, and everything except
-/// replica fetches runs on a dedicated event loop.
+/// this node's own replica fetches runs on dedicated event loops.
 final class NodePeers implements AutoCloseable {
     private static final long DRAIN_MS = 100;
     /// How long other nodes get to learn that the cluster now requires TLS.
@@ -65,9 +66,9 @@ final class NodePeers implements AutoCloseable {
             ApiHandler looking)
             throws BindFailure {
         discovery = looking;
-        loops = EventLoops.start(1);
+        loops = EventLoops.start(ThreadCounts.ofThisProcess().peerLoops());
         load = new LoadMonitor(
-                loops.dialer(Runnable::run),
+                loops.throughAll(),
                 new RunQueue(Path.of("/proc")),
                 config.cluster().sessionTimeoutMs());
         clocks = FailureClocks.of(config.settings(), load);
@@ -130,14 +131,9 @@ final class NodePeers implements AutoCloseable {
         return clocks;
     }
 
-    /// Timers on the event loop of all but the replicas' fetches.
+    /// Timers on one of the dedicated event loops.
     Lane clock() {
         return loops.dialer(Runnable::run);
-    }
-
-    /// The event loop of all but the replicas' fetches.
-    EventLoops loops() {
-        return loops;
     }
 
     /// The node belongs to a cluster, and knows where the others are.

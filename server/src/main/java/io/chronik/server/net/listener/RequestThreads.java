@@ -1,5 +1,6 @@
 package io.chronik.server.net.listener;
 
+import io.chronik.server.lane.ThreadCounts;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -25,7 +26,7 @@ final class RequestThreads implements Executor, AutoCloseable {
     }
 
     RequestThreads() {
-        int threads = Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 4);
+        int threads = ThreadCounts.ofThisProcess().requestThreads();
         AtomicInteger count = new AtomicInteger();
         pool = new ThreadPoolExecutor(
                 threads,

@@ -18,9 +18,12 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
@@ -73,6 +76,14 @@ public final class EventLoops implements AutoCloseable {
     /// The same with connections that `tls` may encrypt.
     public Dialer dialer(Executor resolver, OutboundTls tls) {
         return new NettyDialer(group.next(), clientChannel(), resolver, tls);
+    }
+
+    /// A lane whose events wait for a turn on each of the threads, so that it stalls if any of them does.
+    public Lane throughAll() {
+        List<Lane> loops = new ArrayList<>();
+        for (EventExecutor loop : group)
+            loops.add(new NettyDialer((EventLoop) loop, clientChannel(), Runnable::run, OutboundTls.NONE));
+        return new AllLoopsLane(List.copyOf(loops));
     }
 
     private Class<? extends Channel> clientChannel() {
