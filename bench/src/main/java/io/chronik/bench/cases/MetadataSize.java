@@ -8,6 +8,14 @@ import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.codec.CommandCodec;
+import io.chronik.metadata.config.ConfigCatalog;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.controller.nodes.NodeLifecycle;
+import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
+import io.chronik.metadata.controller.topics.CreateTopics;
+import io.chronik.metadata.controller.topics.PartitionMutationQuota;
+import io.chronik.metadata.controller.topics.TopicIds;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -19,13 +27,17 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 
 /// Measures the metadata state machine with a million partitions: 10,000 topics of 100, with three replicas on 30
 /// nodes. It runs in a separate JVM with a node's flags. Its snapshot file has only the commands and their lengths,
@@ -35,6 +47,7 @@ public final class MetadataSize {
     private static final int PARTITIONS = 100;
     private static final int NODES = 30;
     private static final int CHANGES = 200_000;
+    private static final int DECISIONS = 9;
 
     private MetadataSize() {}
 
@@ -44,7 +57,7 @@ public final class MetadataSize {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx4g",
                 "-XX:+UseCompactObjectHeaders",
-                "-XX:+UseSerialGC",
+                "-XX:+UseG1GC",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -85,6 +98,8 @@ public final class MetadataSize {
         image = changed(image);
         print("changeMicros", secondsSince(beginNs) * 1e6 / CHANGES);
 
+        measureDecisions(image);
+
         beginNs = System.nanoTime();
         save(image, file);
         print("snapshotSeconds", secondsSince(beginNs));
@@ -97,6 +112,42 @@ public final class MetadataSize {
                 || !loaded.nodes().equals(image.nodes()))
             throw new IllegalStateException("what was loaded is not what was saved");
         Files.delete(file);
+    }
+
+    /// The controller's decisions whose cost can grow with the cluster.
+    private static void measureDecisions(ClusterImage image) {
+        ControllerSettings settings = ControllerSettings.defaults();
+        ConfigCatalog catalog = new KafkaConfigCatalog();
+        CreateTopicsRequestData request = new CreateTopicsRequestData();
+        request.topics()
+                .add(new CreatableTopic().setName("new").setNumPartitions(12).setReplicationFactor((short) 3));
+        TopicIds ids = _ -> Uuid.ONE_UUID;
+        printMillis(
+                "fenceMillis",
+                image,
+                () -> new NodeLifecycle(image, settings, catalog).fence(1, 1).commands());
+        printMillis(
+                "createTopicMillis",
+                image,
+                () -> CreateTopics.decide(request, image, settings, catalog, ids, PartitionMutationQuota.NONE)
+                        .commands());
+        printMillis("leaderCheckMillis", image, () -> new PreferredLeaderBalancer().next(image, 1));
+    }
+
+    /// The median time to decide, apply and encode, which is what the controller does before it proposes.
+    private static void printMillis(String name, ClusterImage image, Supplier<List<Command>> decision) {
+        double[] millis = new double[DECISIONS];
+        for (int i = 0; i < DECISIONS; i++) {
+            long beginNs = System.nanoTime();
+            ClusterImage next = image;
+            for (Command command : decision.get()) {
+                next = next.apply(command);
+                CommandCodec.encode(command);
+            }
+            millis[i] = secondsSince(beginNs) * 1e3;
+        }
+        Arrays.sort(millis);
+        print(name, millis[DECISIONS / 2]);
     }
 
     private static void print(String name, double value) {
