@@ -28,6 +28,9 @@ final class PartitionFetch {
     /// Whether the fetch is due, and waits in [ReadyFetches]. Owned by the session's lane.
     boolean queued;
 
+    /// Whether [ColdFetches] has read its records from the disk.
+    volatile boolean loaded;
+
     PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition requested) {
         this.watched = watched;
         this.position = new FollowerPosition(
@@ -55,6 +58,15 @@ final class PartitionFetch {
         return !view.leading()
                 || view.leaderEpoch() != position.leaderEpoch()
                 || view.log().endOffset() > position.fetchOffset();
+    }
+
+    /// Whether there are records for the fetch, and reading them may have to wait for the disk.
+    boolean isCold(PartitionView view) {
+        long offset = position.fetchOffset();
+        return !loaded
+                && view.leading()
+                && view.log().endOffset() > offset
+                && !view.log().isInMemory(offset);
     }
 
     /// Whether the high watermark or the log start offset has advanced beyond what the follower knows.

@@ -6,6 +6,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.server.api.ApiHandler;
 import io.chronik.server.net.ClientRequest;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -19,16 +20,18 @@ public final class ReplicaFetchHandler implements ApiHandler {
     private final ReplicaSessions sessions;
 
     /// `maxLagMs` is `replica.lag.time.max.ms`. An idle follower's position is refreshed often enough to keep it in
-    /// the ISR. `throttle` limits what this node sends.
+    /// the ISR. `throttle` limits what this node sends. `diskReaders` read what is no longer in memory.
     public ReplicaFetchHandler(
             ReplicaLookup lookup,
             Supplier<ClusterImage> image,
             Function<String, Lane> lanes,
+            Executor diskReaders,
             RandomGenerator random,
             long maxLagMs,
             ReplicationThrottle throttle) {
         this.image = image;
-        this.sessions = new ReplicaSessions(lookup, lanes, random, maxLagMs / 8, throttle);
+        this.sessions = new ReplicaSessions(
+                lanes, random, new ReplicaSession.Shared(lookup, maxLagMs / 8, throttle, diskReaders));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.chronik.server.net.ClientRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -47,14 +48,13 @@ final class ReplicaSession {
     private final long nodeEpoch;
     private final ReplicaLookup lookup;
     private final Lane lane;
-
-    /// How often an idle follower's position is reported to its partitions again, so that it stays caught up.
     private final long refreshMs;
 
     private final Map<ReplicaKey, WatchedPartition> watched = new HashMap<>();
     private final ReplicationThrottle throttle;
     private final ReadyFetches ready;
     private final Inbox<PartitionFetch> changed;
+    private final ColdFetches cold;
     private final CoalescedTask deadline;
     private final CoalescedTask news;
     private final CoalescedTask release;
@@ -67,23 +67,21 @@ final class ReplicaSession {
     /// id.
     private record Waiting(ClientRequest request, long deadlineMs, int maxBytes, boolean atOnce) {}
 
-    ReplicaSession(
-            int id,
-            int replica,
-            long nodeEpoch,
-            ReplicaLookup lookup,
-            Lane lane,
-            long refreshMs,
-            ReplicationThrottle throttle) {
+    /// What all sessions of a node share. `refreshMs` is how often an idle follower's position is reported to its
+    /// partitions again, so that it stays caught up.
+    record Shared(ReplicaLookup lookup, long refreshMs, ReplicationThrottle throttle, Executor diskReaders) {}
+
+    ReplicaSession(int id, int replica, long nodeEpoch, Lane lane, Shared shared) {
         this.id = id;
         this.replica = replica;
         this.nodeEpoch = nodeEpoch;
-        this.lookup = lookup;
+        this.lookup = shared.lookup;
         this.lane = lane;
-        this.refreshMs = refreshMs;
-        this.throttle = throttle;
+        this.refreshMs = shared.refreshMs;
+        this.throttle = shared.throttle;
         this.ready = new ReadyFetches(throttle);
         this.changed = new Inbox<>(lane, this::onChanged, this::respondIfDue);
+        this.cold = new ColdFetches(shared.diskReaders, changed);
         this.deadline = new CoalescedTask(lane, this::onDeadline);
         this.news = new CoalescedTask(lane, this::respondIfDue);
         this.release = new CoalescedTask(lane, this::releaseHeld);
@@ -195,6 +193,8 @@ final class ReplicaSession {
         if (fetch.rejection != null) {
             ready.decide(fetch.watched.key(), fetch.rejection);
             fetch.watched.current = null;
+        } else if (fetch.isCold(view)) {
+            cold.add(fetch);
         } else if (fetch.isDue(view)) {
             boolean catchesUp = view.leading() && !view.assignment().isr().contains(replica);
             ready.addDue(fetch, catchesUp, lane.nowMs());
@@ -222,6 +222,8 @@ final class ReplicaSession {
         } else if (now != null && ready.newsDueMs() < now.deadlineMs) {
             news.runAfter(ready.newsDueMs() - nowMs);
         }
+        // At most one load runs ahead of the requests, so that its pages are still cached when they are sent.
+        if (now != null) cold.loadNext(now.maxBytes);
         if (ready.hasHeld()) release.runAfter(throttle.pauseMs(nowMs));
     }
 

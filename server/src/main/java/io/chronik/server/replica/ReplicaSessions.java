@@ -11,24 +11,15 @@ import org.apache.kafka.common.requests.FetchRequest;
 
 /// The fetch sessions of this node's followers, one per follower node. Thread-safe.
 final class ReplicaSessions {
-    private final ReplicaLookup lookup;
     private final Function<String, Lane> lanes;
     private final RandomGenerator random;
-    private final long refreshMs;
-    private final ReplicationThrottle throttle;
+    private final ReplicaSession.Shared shared;
     private final Map<Integer, ReplicaSession> sessions = new HashMap<>();
 
-    ReplicaSessions(
-            ReplicaLookup lookup,
-            Function<String, Lane> lanes,
-            RandomGenerator random,
-            long refreshMs,
-            ReplicationThrottle throttle) {
-        this.lookup = lookup;
+    ReplicaSessions(Function<String, Lane> lanes, RandomGenerator random, ReplicaSession.Shared shared) {
         this.lanes = lanes;
         this.random = random;
-        this.refreshMs = refreshMs;
-        this.throttle = throttle;
+        this.shared = shared;
     }
 
     /// Opens a session that replaces the follower's previous one and ends with the connection of `request`. Empty
@@ -39,10 +30,8 @@ final class ReplicaSessions {
                 random.nextInt(1, Integer.MAX_VALUE),
                 replica,
                 fetch.replicaEpoch(),
-                lookup,
                 lanes.apply("followers on node " + replica),
-                refreshMs,
-                throttle);
+                shared);
         ReplicaSession before;
         synchronized (this) {
             before = sessions.get(replica);

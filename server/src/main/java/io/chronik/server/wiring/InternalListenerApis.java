@@ -62,6 +62,7 @@ record InternalListenerApis(JoinedNode node, ApiRegistry.Handlers ofFeatures) {
                 (topicId, partition) -> lookup.find("", topicId, partition),
                 quorum.controller()::image,
                 node.resources().lanes()::lane,
+                node.resources().lanes().diskReaders(),
                 new SecureRandom(),
                 node.resources().config().cluster().replication().lagTimeMaxMs(),
                 node.replicas().throttles().leader());

@@ -94,6 +94,7 @@ final class ReplicaCluster implements AutoCloseable {
                             this::find,
                             () -> ClusterImage.EMPTY,
                             lanes::lane,
+                            lanes.diskReaders(),
                             new Random(id),
                             maxLagMs,
                             new ReplicationThrottle(_ -> {})));

@@ -3,6 +3,7 @@ package io.chronik.server.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Wakeups;
+import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
@@ -42,6 +43,7 @@ class ReplicaSessionTest {
 
     private OneNode node;
     private VirtualTime.PausableLane sessionLane;
+    private VirtualTime.PausableLane diskReader;
     private ReplicaFetchHandler handler;
     private ClusterImage image = ClusterImage.EMPTY;
     private final ReplicationThrottle throttle = new ReplicationThrottle(_ -> {});
@@ -54,8 +56,15 @@ class ReplicaSessionTest {
     void open() {
         node = new OneNode(directory);
         sessionLane = node.time.pausableLane();
+        diskReader = node.time.pausableLane();
         handler = new ReplicaFetchHandler(
-                node::find, () -> image, _ -> sessionLane, new Random(1), OneNode.MAX_LAG_MS, throttle);
+                node::find,
+                () -> image,
+                _ -> sessionLane,
+                diskReader::execute,
+                new Random(1),
+                OneNode.MAX_LAG_MS,
+                throttle);
     }
 
     @AfterEach
@@ -480,6 +489,51 @@ class ReplicaSessionTest {
         assertThat(asked.partitions()).extracting(PartitionData::partitionIndex).containsExactly(1, 0);
         assertThat(asked.partitions().getFirst().records().sizeInBytes()).isBetween(200_000, 300_000);
         assertThat(asked.partitions().getLast().records().sizeInBytes()).isBetween(100_000, 200_000);
+    }
+
+    /// A leader whose first record of 100 kB is in a segment that has been rolled.
+    private void leaderWithColdRecord(int index) {
+        Partition partition = node.leader(index, 1);
+        partition.lane().execute(() -> partition.configure(LogSettings.keepingAll(150_000), 1));
+        node.append(partition, "x".repeat(100_000));
+        node.append(partition, "y".repeat(100_000));
+    }
+
+    @Test
+    void aReadFromTheDiskDoesNotDelayPartitionsAtTheTail() {
+        // Given
+        leaderWithColdRecord(0);
+        node.append(node.leader(1, 1), "a");
+        openSession();
+        diskReader.hold();
+
+        // When
+        Asked first = fetch(at(0, 0), at(1, 0));
+        Asked second = fetch();
+        boolean waited = second.waits();
+        diskReader.goOn();
+
+        // Then
+        assertThat(first.only().partitionIndex()).isEqualTo(1);
+        assertThat(waited).isTrue();
+        assertThat(second.only().records().sizeInBytes()).isGreaterThan(100_000);
+    }
+
+    @Test
+    void theDiskIsReadAtMostOneResponseAhead() {
+        // Given
+        for (int index = 0; index < 5; index++) leaderWithColdRecord(index);
+        openSession();
+
+        // When
+        Asked first = send(NODE_EPOCH, 50_000, at(0, 0), at(1, 0), at(2, 0), at(3, 0), at(4, 0));
+
+        // Then
+        assertThat(first.only().partitionIndex()).isZero();
+        assertThat(diskReader.executed()).isEqualTo(2);
+        for (int index = 1; index < 5; index++) {
+            assertThat(send(NODE_EPOCH, 50_000).only().partitionIndex()).isEqualTo(index);
+        }
     }
 
     private void throttle(long bytesPerSecond) {

@@ -33,6 +33,7 @@ class InternalListenerApisTest {
                     (_, _) -> new PartitionLookup.Found.Missing(Errors.UNKNOWN_TOPIC_ID),
                     () -> ClusterImage.EMPTY,
                     _ -> time.lane(),
+                    Runnable::run,
                     new Random(1),
                     10_000,
                     new ReplicationThrottle(_ -> {})));
