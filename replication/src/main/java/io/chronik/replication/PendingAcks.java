@@ -1,49 +1,72 @@
 package io.chronik.replication;
 
-import java.util.ArrayDeque;
-import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
 
 /// The appends that wait for an offset to become durable or committed, in offset order. Owned by the partition's
-/// lane.
+/// lane. They form a linked list, so that an idle partition holds no memory for them.
 final class PendingAcks {
-    private record Waiting(long endOffset, long deadlineMs, AppendOutcome.Committed outcome, AppendReply reply) {}
+    private static final class Waiting {
+        final long endOffset;
+        final long deadlineMs;
+        final AppendOutcome.Committed outcome;
+        final AppendReply reply;
 
-    private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
+        @Nullable
+        Waiting next;
+
+        Waiting(long endOffset, long deadlineMs, AppendOutcome.Committed outcome, AppendReply reply) {
+            this.endOffset = endOffset;
+            this.deadlineMs = deadlineMs;
+            this.outcome = outcome;
+            this.reply = reply;
+        }
+    }
+
+    private @Nullable Waiting first;
+    private @Nullable Waiting last;
 
     /// Calls `reply` with `outcome` once [#completeUpTo] reaches `endOffset`. A duplicate can have a lower offset
     /// than the last entry. It then waits for that entry, which is late but never early.
     void add(long endOffset, long deadlineMs, AppendOutcome.Committed outcome, AppendReply reply) {
-        Waiting last = queue.peekLast();
         long waitFor = last == null ? endOffset : Math.max(endOffset, last.endOffset);
-        queue.add(new Waiting(waitFor, deadlineMs, outcome, reply));
+        Waiting waiting = new Waiting(waitFor, deadlineMs, outcome, reply);
+        if (last == null) first = waiting;
+        else last.next = waiting;
+        last = waiting;
     }
 
     void completeUpTo(long offset) {
-        for (Waiting next = queue.peek(); next != null && next.endOffset <= offset; next = queue.peek()) {
-            queue.remove();
+        for (Waiting next; (next = first) != null && next.endOffset <= offset; ) {
+            remove(null, next);
             next.reply.on(next.outcome);
         }
     }
 
     /// Fails the appends whose deadline has passed. Their records stay in the log.
     void expire(long nowMs, AppendOutcome outcome) {
-        for (Iterator<Waiting> waits = queue.iterator(); waits.hasNext(); ) {
-            Waiting waiting = waits.next();
-            if (waiting.deadlineMs > nowMs) continue;
-            waits.remove();
-            waiting.reply.on(outcome);
+        Waiting kept = null;
+        for (Waiting next; (next = kept == null ? first : kept.next) != null; ) {
+            if (next.deadlineMs > nowMs) kept = next;
+            else {
+                remove(kept, next);
+                next.reply.on(outcome);
+            }
         }
     }
 
     /// Fails all waiting appends. Their records may or may not survive.
     void failAll(AppendOutcome outcome) {
-        while (!queue.isEmpty()) {
-            Waiting next = queue.remove();
-            next.reply.on(outcome);
-        }
+        expire(Long.MAX_VALUE, outcome);
     }
 
     boolean isEmpty() {
-        return queue.isEmpty();
+        return first == null;
+    }
+
+    private void remove(@Nullable Waiting before, Waiting waiting) {
+        if (before == null) first = waiting.next;
+        else before.next = waiting.next;
+        if (waiting.next == null) last = before;
+        waiting.next = null; // Or a promoted entry would keep all later ones alive until a full collection.
     }
 }

@@ -5,8 +5,6 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.SyncTask;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import org.apache.kafka.common.TopicIdPartition;
@@ -25,7 +23,7 @@ final class ReplicaState {
     private final DiskSyncer syncer;
     private final DiskSyncer.Client syncClient = new SyncClient();
     private final Set<HighWatermarkListener> listeners = new CopyOnWriteArraySet<>();
-    private final Set<LogEndListener> endListeners = new LinkedHashSet<>();
+    private final Set<LogEndListener> endListeners = new CopyOnWriteArraySet<>();
     private Assignment assignment = Assignment.NONE;
     private ReplicaRole role = new ReplicaRole.Idle();
     private long highWatermark;
@@ -199,7 +197,6 @@ final class ReplicaState {
     }
 
     void notifyEndListeners() {
-        if (endListeners.isEmpty()) return;
-        for (LogEndListener listener : List.copyOf(endListeners)) listener.onLogEnd(view);
+        for (LogEndListener listener : endListeners) listener.onLogEnd(view);
     }
 }

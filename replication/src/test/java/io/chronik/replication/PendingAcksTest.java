@@ -55,6 +55,24 @@ class PendingAcksTest {
     }
 
     @Test
+    void keepsItsOrderWhenEntriesInTheMiddleAndAtTheEndExpire() {
+        // Given
+        acks.add(1, 9_000, committed(0), told::add);
+        acks.add(2, 1_000, committed(1), _ -> {});
+        acks.add(3, 9_000, committed(2), told::add);
+        acks.add(4, 1_000, committed(3), _ -> {});
+
+        // When
+        acks.expire(1_000, new AppendOutcome.TimedOut());
+        acks.add(5, 9_000, committed(4), told::add);
+        acks.completeUpTo(5);
+
+        // Then
+        assertThat(told).containsExactly(committed(0), committed(2), committed(4));
+        assertThat(acks.isEmpty()).isTrue();
+    }
+
+    @Test
     void failingAllTellsEveryoneOnce() {
         // Given
         acks.add(5, 1_000, committed(0), told::add);

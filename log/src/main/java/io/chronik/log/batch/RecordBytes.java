@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -56,8 +57,6 @@ public final class RecordBytes implements AutoCloseable {
         this.source = source;
         this.bytes = bytes;
         this.window = window;
-        this.at = window.position();
-        this.end = window.limit();
         this.caps = caps;
         this.compressed = compressed;
     }
@@ -65,7 +64,11 @@ public final class RecordBytes implements AutoCloseable {
     /// Reads the batch at `at`, which must be completely inside `buffer`.
     static RecordBytes of(ByteBuffer buffer, int at, Caps caps) {
         if (BatchHeader.compressionId(buffer, at) == CompressionType.NONE.id) {
-            return new RecordBytes(NOTHING, NO_BYTES, stored(buffer, at), caps, false);
+            RecordBytes inPlace = new RecordBytes(NOTHING, NO_BYTES, buffer, caps, false);
+            inPlace.at = at + BatchHeader.SIZE;
+            inPlace.end = Math.toIntExact(at + BatchHeader.sizeBytes(buffer, at));
+            Objects.checkFromToIndex(inPlace.at, inPlace.end, buffer.limit());
+            return inPlace;
         }
         InputStream decompressed = stream(buffer, at, caps);
         byte[] bytes = WINDOW.get();

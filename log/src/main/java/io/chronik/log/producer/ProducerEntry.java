@@ -1,6 +1,7 @@
 package io.chronik.log.producer;
 
 import io.chronik.log.batch.EndMarker;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
@@ -70,17 +71,23 @@ public record ProducerEntry(
 
     /// This entry after `batch`. A new epoch drops the batches of the old one.
     ProducerEntry with(short batchEpoch, Batch batch, boolean transactional, long nowMs) {
-        int kept = batchEpoch == epoch ? Math.min(batches.size(), BATCHES_KEPT - 1) : 0;
-        Batch[] next = new Batch[kept + 1];
-        for (int i = 0; i < kept; i++) next[i] = batches.get(batches.size() - kept + i);
-        next[kept] = batch;
         boolean begins = transactional && transactions.open == null;
         return new ProducerEntry(
                 producerId,
                 batchEpoch,
                 nowMs,
-                List.of(next),
+                batchEpoch == epoch ? batchesWith(batch) : List.of(batch),
                 begins ? transactions.begun(new Open(batch.baseOffset, nowMs)) : transactions);
+    }
+
+    /// Copies the references as objects, because a cast of each would load every batch from memory.
+    @SuppressWarnings("unchecked")
+    private List<Batch> batchesWith(Batch newest) {
+        Object[] next = batches.toArray();
+        if (next.length < BATCHES_KEPT) next = Arrays.copyOf(next, next.length + 1);
+        else System.arraycopy(next, 1, next, 0, next.length - 1);
+        next[next.length - 1] = newest;
+        return (List<Batch>) (List<?>) List.of(next);
     }
 
     /// This entry after a transaction marker. If the marker bumps the epoch, sequence numbers restart.
