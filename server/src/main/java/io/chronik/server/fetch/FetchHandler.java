@@ -26,7 +26,7 @@ public final class FetchHandler implements ApiHandler {
 
     private final PartitionCheck check;
     private final FetchSessions sessions;
-    private final Map<ClientConnection, ConnectionSessions> byConnection = new ConcurrentHashMap<>();
+    private final Map<Long, ConnectionSessions> byConnection = new ConcurrentHashMap<>();
     private final MemoryPool sessionMemory;
     private final Lane timers;
     private final WaitingFetch.Context context;
@@ -122,12 +122,12 @@ public final class FetchHandler implements ApiHandler {
 
     /// Only the connection's event loop adds its entry.
     private ConnectionSessions sessionsOf(ClientConnection connection) {
-        ConnectionSessions known = byConnection.get(connection);
+        ConnectionSessions known = byConnection.get(connection.id());
         if (known != null) return known;
         ConnectionSessions added = new ConnectionSessions(sessionMemory);
-        byConnection.put(connection, added);
+        byConnection.put(connection.id(), added);
         connection.onClose(() -> {
-            byConnection.remove(connection);
+            byConnection.remove(connection.id());
             added.close();
         });
         return added;

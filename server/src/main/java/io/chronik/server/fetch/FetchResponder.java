@@ -3,12 +3,14 @@ package io.chronik.server.fetch;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
 import io.chronik.server.net.ClientRequest;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
 import org.apache.kafka.common.message.FetchResponseData.LeaderIdAndEpoch;
 import org.apache.kafka.common.message.FetchResponseData.NodeEndpoint;
 import org.apache.kafka.common.message.FetchResponseData.NodeEndpointCollection;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FetchResponse;
 
@@ -26,20 +28,36 @@ final class FetchResponder {
 
     void respond(ClientRequest request, int sessionId, List<FetchedPartition> results) {
         FetchResponseData response = new FetchResponseData().setSessionId(sessionId);
-        SessionTopic last = null;
+        for (int from = 0, end; from < results.size(); from = end) {
+            SessionTopic topic = results.get(from).source().topic;
+            end = from + 1;
+            while (end < results.size() && results.get(end).source().topic.equals(topic)) end++;
+            add(request, topic, results.subList(from, end), response);
+        }
+        request.reply(FetchResponse.of(response));
+    }
+
+    private void add(
+            ClientRequest request, SessionTopic topic, List<FetchedPartition> results, FetchResponseData response) {
+        List<PartitionData> partitions = new ArrayList<>(results.size());
+        int withRecords = 0;
+        long sizeBytes = 0;
         for (FetchedPartition result : results) {
-            SessionTopic topic = result.source().topic;
-            if (!topic.equals(last))
-                response.responses()
-                        .add(new FetchableTopicResponse().setTopic(topic.name).setTopicId(topic.id));
-            last = topic;
-            response.responses().getLast().partitions().add(result.data());
+            partitions.add(result.data());
             if (result.failed()) {
                 hint(request, result, response.nodeEndpoints());
                 meter.onFetchFailed(topic.resolvedName());
-            } else if (result.sizeBytes() > 0) meter.onFetched(topic.resolvedName(), result.sizeBytes());
+            } else if (result.sizeBytes() > 0) {
+                withRecords++;
+                sizeBytes += result.sizeBytes();
+            }
         }
-        request.reply(FetchResponse.of(response));
+        if (withRecords > 0) meter.onFetched(topic.resolvedName(), withRecords, sizeBytes);
+        response.responses()
+                .add(new FetchableTopicResponse()
+                        .setTopic(topic.name)
+                        .setTopicId(topic.id)
+                        .setPartitions(partitions));
     }
 
     private void hint(ClientRequest request, FetchedPartition result, NodeEndpointCollection endpoints) {

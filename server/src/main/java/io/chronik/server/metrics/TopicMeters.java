@@ -79,11 +79,11 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
     }
 
     @Override
-    public void onFetched(String topic, int sizeBytes) {
+    public void onFetched(String topic, int partitions, long sizeBytes) {
         Counts counts = of(topic);
-        counts.fetches.increment();
+        counts.fetches.add(partitions);
         counts.bytesOut.add(sizeBytes);
-        all.fetches.increment();
+        all.fetches.add(partitions);
         all.bytesOut.add(sizeBytes);
     }
 

@@ -60,7 +60,7 @@ class NodeMetricsTest {
         // When
         metrics.produced().onProduced("a", 1, 0, 1000);
         metrics.produced().onProduced("a", 1, 1, 0);
-        metrics.fetched().onFetched("a", 300);
+        metrics.fetched().onFetched("a", 1, 300);
         metrics.network().onConnections("PLAINTEXT", 1);
         for (int i = 0; i < 100; i++) metrics.network().onResponse(ApiKeys.PRODUCE, 50, 60, 1000, 5_000_000, 1000);
         metrics.onSyncRound(3, 5000, 300_000);

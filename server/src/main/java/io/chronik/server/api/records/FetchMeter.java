@@ -4,13 +4,14 @@ package io.chronik.server.api.records;
 public interface FetchMeter {
     FetchMeter NONE = new FetchMeter() {
         @Override
-        public void onFetched(String topic, int sizeBytes) {}
+        public void onFetched(String topic, int partitions, long sizeBytes) {}
 
         @Override
         public void onFetchFailed(String topic) {}
     };
 
-    void onFetched(String topic, int sizeBytes);
+    /// `partitions` of the topic have returned records in one response, `sizeBytes` in total.
+    void onFetched(String topic, int partitions, long sizeBytes);
 
     void onFetchFailed(String topic);
 }

@@ -6,7 +6,7 @@ public final class SilentMeter implements ProduceMeter, FetchMeter {
     public void onProduced(String topic, int batches, int failed, long sizeBytes) {}
 
     @Override
-    public void onFetched(String topic, int bytes) {}
+    public void onFetched(String topic, int partitions, long bytes) {}
 
     @Override
     public void onFetchFailed(String topic) {}
