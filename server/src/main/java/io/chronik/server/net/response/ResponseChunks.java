@@ -6,7 +6,6 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.stream.ChunkedInput;
-import io.netty.util.AbstractReferenceCounted;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A chunk is one system call: a gathered write of copied and lent bytes, or a sendfile. Every slice is closed once,
 /// here or by the chunk that has taken it over.
-final class ResponseChunks extends AbstractReferenceCounted implements ChunkedInput<Object> {
+final class ResponseChunks implements ChunkedInput<Object>, ReferenceCounted {
     /// The bytes that a chunk copies. They are still in the CPU cache when they are sent or encrypted.
     static final int COPIED_BYTES = 128 * 1024;
 
@@ -64,7 +63,7 @@ final class ResponseChunks extends AbstractReferenceCounted implements ChunkedIn
             return new SliceRegion(file, slice);
         }
         if (!copies.isWritable()) {
-            int capacity = Math.min(COPIED_BYTES, sizeBytes - handedBytes);
+            int capacity = bytesToCopy();
             ByteBuf full = copies;
             copies = allocator.directBuffer(capacity, capacity);
             full.release();
@@ -78,6 +77,16 @@ final class ResponseChunks extends AbstractReferenceCounted implements ChunkedIn
             chunk.release();
             throw failure;
         }
+    }
+
+    /// How much is likely to be copied next. One spare byte lets a chunk go on to a slice that ends the response.
+    private int bytesToCopy() {
+        long bytes = fields.readableBytes() + 1L;
+        for (Insertion insertion : insertions) {
+            if (bytes >= COPIED_BYTES) break;
+            if (!avoidsCopy(insertion.slice)) bytes += insertion.slice.sizeBytes();
+        }
+        return (int) Math.min(COPIED_BYTES, bytes);
     }
 
     private void fill(LentBuffers chunk) throws IOException {
@@ -166,8 +175,8 @@ final class ResponseChunks extends AbstractReferenceCounted implements ChunkedIn
         return handedBytes;
     }
 
-    /// Netty closes a chunked input that was sent, releases one that was never started, and does both if it was
-    /// sent in part.
+    /// Netty closes a chunked input that was sent, releases one that was never started, and does both for each
+    /// chunk that fails. So there is no real reference count.
     @Override
     public void close() {
         if (closed) return;
@@ -178,8 +187,34 @@ final class ResponseChunks extends AbstractReferenceCounted implements ChunkedIn
     }
 
     @Override
-    protected void deallocate() {
+    public boolean release() {
         close();
+        return true;
+    }
+
+    @Override
+    public boolean release(int decrement) {
+        return release();
+    }
+
+    @Override
+    public int refCnt() {
+        return closed ? 0 : 1;
+    }
+
+    @Override
+    public ReferenceCounted retain() {
+        return this;
+    }
+
+    @Override
+    public ReferenceCounted retain(int increment) {
+        return this;
+    }
+
+    @Override
+    public ReferenceCounted touch() {
+        return this;
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.chronik.server.tls.ListenerTls;
 import io.chronik.server.tls.TestCa;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -296,6 +297,19 @@ class FetchedSlicesTest {
         // Then
         assertThat(copiedBytes).hasValue(0);
         var _ = socket.close();
+    }
+
+    /// Netty releases a response once for each of its chunks that has failed.
+    @Test
+    void aLongResponseCanBeReleasedTwice() {
+        FetchResponse response = response(slice(0, FILE_BYTES, true));
+        Object message = ResponseEncoder.forChannel(header(), response, (short) 12, new EmbeddedChannel(), true)
+                .message();
+
+        ReferenceCountUtil.release(message);
+        ReferenceCountUtil.release(message);
+
+        assertThat(open).hasValue(0);
     }
 
     private static RequestHeader header() {
