@@ -28,6 +28,7 @@ public interface LogThreads {
             public DiskSyncer syncer(SyncStrategy strategy, DiskSyncer.Listener listener) {
                 return new GroupCommitSyncer(
                         strategy,
+                        Runtime.getRuntime().availableProcessors(),
                         Thread.ofPlatform().name("log-syncer").daemon().factory(),
                         listener);
             }

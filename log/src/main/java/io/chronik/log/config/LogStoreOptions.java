@@ -33,7 +33,7 @@ public record LogStoreOptions(
                 day,
                 10_000,
                 4,
-                2,
+                Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 16),
                 32L << 20,
                 day,
                 5_000,

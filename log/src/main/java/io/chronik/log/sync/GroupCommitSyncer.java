@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// ## Threads
 ///
 /// [#requestSync] is called on the partitions' lanes. It takes the lock of `waiting` once per batch, and nobody holds
-/// that lock during I/O. Everything else runs on the syncer thread, which notifies a group's clients in one batch.
+/// that lock during I/O. Everything else runs on the syncer thread, or on the helpers of [Completions].
 public final class GroupCommitSyncer implements DiskSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(GroupCommitSyncer.class);
 
@@ -40,6 +40,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
     private static final int COMMITS_UNTIL_BUSY = 1_000;
 
     private final SyncStrategy strategy;
+    private final Completions completions;
     private final Listener listener;
     private final Thread thread;
     private final ThreadLocal<Requests> requests = ThreadLocal.withInitial(Requests::new);
@@ -51,8 +52,10 @@ public final class GroupCommitSyncer implements DiskSyncer {
     private volatile boolean failed;
     private long groupCommits;
 
-    public GroupCommitSyncer(SyncStrategy strategy, ThreadFactory threadFactory, Listener listener) {
+    /// `cores` decides how many threads may share the notification of a large group.
+    public GroupCommitSyncer(SyncStrategy strategy, int cores, ThreadFactory threadFactory, Listener listener) {
         this.strategy = strategy;
+        this.completions = new Completions(cores, threadFactory);
         this.listener = listener;
         this.thread = threadFactory.newThread(this::run);
         thread.start();
@@ -116,9 +119,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
                 bytes += task.bytes();
             }
             strategy.sync(tasks);
-            Wakeups.batch(() -> {
-                for (int i = 0; i < clients.size(); i++) clients.get(i).onSynced(tasks.get(i));
-            });
+            completions.complete(clients, tasks);
             listener.onGroupCommit(clients.size(), bytes, System.nanoTime() - beginNs);
             if (++groupCommits == COMMITS_UNTIL_BUSY) ShortTimeSlice.ask();
         } catch (IOException | RuntimeException | Error e) {
@@ -142,6 +143,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        completions.close();
         strategy.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.log.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.THROWABLE;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.base.Wakeups;
@@ -8,9 +9,12 @@ import io.chronik.log.file.Tail;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +28,7 @@ class GroupCommitSyncerTest {
 
     private final GroupCommitSyncer syncer = new GroupCommitSyncer(
             new ParallelSync(3, Thread.ofPlatform().daemon().factory()),
+            32,
             Thread.ofPlatform().daemon().factory(),
             new DiskSyncer.Listener() {
                 @Override
@@ -43,7 +48,7 @@ class GroupCommitSyncerTest {
         syncer.close();
     }
 
-    private final class Client implements DiskSyncer.Client, SyncTask {
+    private class Client implements DiskSyncer.Client, SyncTask {
         private final AtomicInteger synced = new AtomicInteger();
 
         @Override
@@ -137,6 +142,52 @@ class GroupCommitSyncerTest {
 
         // Then
         assertThat(rounds).containsExactly(1, 2);
+    }
+
+    @Test
+    void severalThreadsNotifyALargeGroupAndEachClientOnce() {
+        // Given
+        Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        List<Client> clients = clients(3 * Completions.MIN_SLICE + 5, () -> threads.add(Thread.currentThread()));
+        firstRoundMayEnd.countDown();
+
+        // When
+        Wakeups.batch(() -> clients.forEach(syncer::requestSync));
+        await().until(() -> !rounds.isEmpty());
+
+        // Then
+        assertThat(clients).allSatisfy(client -> assertThat(client.synced).hasValue(1));
+        assertThat(threads).hasSize(3);
+    }
+
+    @Test
+    void aFailureOnAHelperThreadIsFatal() {
+        // Given
+        List<Client> clients = clients(2 * Completions.MIN_SLICE - 1, () -> {});
+        List<Client> last = clients(1, () -> {
+            throw new IllegalStateException("broken");
+        });
+        firstRoundMayEnd.countDown();
+
+        // When
+        Wakeups.batch(() -> Stream.concat(clients.stream(), last.stream()).forEach(syncer::requestSync));
+        syncer.close();
+
+        // Then
+        assertThat(failures).singleElement(THROWABLE).hasRootCauseMessage("broken");
+        assertThat(rounds).isEmpty();
+    }
+
+    private List<Client> clients(int count, Runnable onSynced) {
+        return Stream.<Client>generate(() -> new Client() {
+                    @Override
+                    public void onSynced(SyncTask task) {
+                        onSynced.run();
+                        super.onSynced(task);
+                    }
+                })
+                .limit(count)
+                .toList();
     }
 
     @Test
