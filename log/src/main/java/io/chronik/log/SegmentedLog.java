@@ -154,7 +154,7 @@ final class SegmentedLog implements PartitionLog {
         checkWritable();
         ByteBuffer batches = records.buffer();
         AppendDecision decision = switch (origin) {
-            case CLIENT -> ClientAppend.decide(batches, settings, producers, knowsAllProducers(nowMs), nowMs);
+            case CLIENT -> ClientAppend.decide(batches, settings, producers, () -> knowsAllProducers(nowMs), nowMs);
             case COORDINATOR -> CoordinatorAppend.decide(batches, settings, producers, nowMs);
         };
         return append(decision, leaderEpoch, nowMs);

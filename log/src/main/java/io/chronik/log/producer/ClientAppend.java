@@ -8,6 +8,7 @@ import io.chronik.log.batch.BatchValidator;
 import io.chronik.log.config.LogSettings;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
@@ -22,9 +23,9 @@ public final class ClientAppend {
     private ClientAppend() {}
 
     /// `allKnown` means that `producers` has every producer that has ever appended, so an unknown one must start at
-    /// sequence 0.
+    /// sequence 0. It is evaluated only for such a producer.
     public static AppendDecision decide(
-            ByteBuffer records, LogSettings settings, ProducerStates producers, boolean allKnown, long nowMs) {
+            ByteBuffer records, LogSettings settings, ProducerStates producers, BooleanSupplier allKnown, long nowMs) {
         return decide(() -> switch (BatchValidator.validate(records, settings, nowMs)) {
             case BatchValidator.Verdict.Invalid(Rejected result) -> new AppendDecision.Skip(result);
             case BatchValidator.Verdict.Accepted(ByteBuffer batch, long logAppendTimeMs) -> {

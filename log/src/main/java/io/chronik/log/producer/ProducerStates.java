@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -62,7 +63,7 @@ public final class ProducerStates {
     /// retriable error, such as NOT_LEADER_OR_FOLLOWER or NOT_ENOUGH_REPLICAS: accepting it would make their
     /// retries fail forever. That is the case if this log rejected them itself, or if the state is `complete` and
     /// the batch does not start at sequence 0.
-    Optional<AppendResult> check(ByteBuffer buffer, int at, boolean logAppendTime, boolean complete) {
+    Optional<AppendResult> check(ByteBuffer buffer, int at, boolean logAppendTime, BooleanSupplier complete) {
         ProducerEntry entry = entries.get(BatchHeader.producerId(buffer, at));
         short epoch = BatchHeader.producerEpoch(buffer, at);
         int firstSequence = BatchHeader.baseSequence(buffer, at);
@@ -79,7 +80,7 @@ public final class ProducerStates {
         if (outsideTransaction.isPresent()) return Optional.of(outsideTransaction.get());
         if (entry == null || (sameEpoch && entry.batches().isEmpty())) {
             boolean overtakes = rejectedBatches.mustPrecede(buffer, at)
-                    || (firstSequence > 0 && (complete || verified.startSequences(buffer, at)));
+                    || (firstSequence > 0 && (complete.getAsBoolean() || verified.startSequences(buffer, at)));
             if (overtakes) return Optional.of(new Rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, unknown(buffer, at)));
             return entry == null ? checkMemory(buffer, at) : Optional.empty();
         }
