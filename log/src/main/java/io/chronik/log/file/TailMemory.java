@@ -33,8 +33,13 @@ final class TailMemory {
         this.background = background;
         this.blockBytes = limits.blockBytes();
         this.free = new BitSet[orderOf(limits.pieceBytes()) + 1];
-        for (int order = 0; order < free.length; order++) free[order] = new BitSet();
-        free[free.length - 1].set(0, bytes.capacity() / limits.pieceBytes());
+        // The largest chunks first, and smaller ones for the remainder.
+        for (int order = free.length - 1, covered = 0; order >= 0; order--) {
+            int sizeBytes = blockBytes << order;
+            free[order] = new BitSet();
+            free[order].set(covered / sizeBytes, bytes.capacity() / sizeBytes);
+            covered = bytes.capacity() / sizeBytes * sizeBytes;
+        }
     }
 
     /// All of the memory. Use only its absolute methods.
@@ -86,11 +91,12 @@ final class TailMemory {
         return Integer.numberOfTrailingZeros(sizeBytes / blockBytes);
     }
 
-    /// Returns the memory to the operating system if no chunk is in use.
-    synchronized void releaseIfUnused() {
-        if (usedBytes > 0 || preparedTo == 0) return;
-        memory.release();
+    /// Returns the memory to the operating system if no chunk is in use, and says whether that is so.
+    synchronized boolean releaseIfUnused() {
+        if (usedBytes > 0) return false;
+        if (preparedTo > 0) memory.release();
         preparedTo = 0;
+        return true;
     }
 
     /// Counts chunks that a response holds. Consumers that stop reading may hold at most a quarter of the memory.

@@ -104,9 +104,10 @@ public final class Tails implements AutoCloseable {
         try {
             file.beginTail(plain -> {
                 readLastBlock(plain, sizeBytes, chunks);
+                // Before the tail is published, because a sweep may end it at once.
+                onBegun(file);
                 return new Tail(this, found.writer, plain, chunks, sizeBytes, mayWriteLate);
             });
-            onBegun(file);
         } catch (IOException e) {
             chunks.dropBelow(Long.MAX_VALUE);
             LOG.atDebug().addKeyValue("file", file.path()).setCause(e).log("could not start a segment's tail");
@@ -203,7 +204,7 @@ public final class Tails implements AutoCloseable {
     }
 
     private synchronized void scheduleSweep() {
-        if (sweepScheduled || files.isEmpty()) return;
+        if (sweepScheduled) return;
         sweepScheduled = true;
         background.after(SWEEP_MS, this::sweep);
     }
@@ -215,10 +216,11 @@ public final class Tails implements AutoCloseable {
             if (tail != null && !tail.sweep(crowded)) end(file);
         }
         Resources found = resources;
-        if (found != null) found.memory.releaseIfUnused();
+        // A response can hold memory after the last tail has ended.
+        boolean released = found == null || found.memory.releaseIfUnused();
         synchronized (this) {
             sweepScheduled = false;
-            scheduleSweep();
+            if (!released || !files.isEmpty()) scheduleSweep();
         }
     }
 
