@@ -120,7 +120,7 @@ final class MetadataDump implements Callable<Integer> {
                         line.put("damage", reason);
                         out.println(Json.line(line));
                     }
-                    case SegmentFileScanner.ZeroTail _ -> {}
+                    case SegmentFileScanner.ZeroTail _, SegmentFileScanner.Unfinished _ -> {}
                 }
             }
         }

@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "dump",
         description = {
             "Print a partition's files (.log, .index, .timeindex) and verify every batch.",
+            "Includes the newest records of a running or killed node, from its commit journal.",
             "Exits with 1 if it finds corruption."
         },
         footer = {

@@ -55,11 +55,12 @@ final class SegmentDump {
             if (!output.isJson()) {
                 heading();
             }
-            SegmentFileScanner scanner = new SegmentFileScanner(channel, SegmentName.baseOffset(file));
+            SegmentBytes bytes = SegmentBytes.inDataDirectory(channel, file);
+            SegmentFileScanner scanner = new SegmentFileScanner(bytes, SegmentName.baseOffset(file));
             for (Optional<SegmentFileScanner.Finding> next = scanner.next(); next.isPresent(); next = scanner.next()) {
                 show(next.get());
             }
-            sum(channel.size());
+            sum(bytes.sizeBytes());
         }
         return intact;
     }
@@ -94,6 +95,15 @@ final class SegmentDump {
                     output.out()
                             .println("zeros from position " + position + " to the end (" + sizeBytes
                                     + " preallocated bytes)");
+                }
+            }
+            case SegmentFileScanner.Unfinished(long position) -> {
+                if (output.isJson()) {
+                    line(Map.of("type", "unfinished", "position", position));
+                } else {
+                    output.out()
+                            .println("unfinished batch at position " + position
+                                    + ": the node is writing it, or was killed while it did");
                 }
             }
         }

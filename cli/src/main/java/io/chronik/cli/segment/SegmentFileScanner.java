@@ -28,13 +28,17 @@ public final class SegmentFileScanner {
     /// Preallocated space: only zeros from here to the end of the file.
     public record ZeroTail(long position, long sizeBytes) implements Finding {}
 
+    /// The first blocks of a batch, followed by preallocated space, at the end of a log that a node is writing or
+    /// was writing when it was killed.
+    public record Unfinished(long position) implements Finding {}
+
     private static final int LENGTH_AT = 8;
     private static final int PREFIX_BYTES = 12;
     private static final int MAGIC_AT = 16;
     private static final int SMALLEST_BATCH_BYTES = 61;
-    private static final int LARGEST_READ_BYTES = 8 << 20;
+    private static final int BLOCK_BYTES = 4096;
 
-    private final FileChannel file;
+    private final SegmentBytes file;
     private final long fileSize;
     private long position;
     private long nextOffset;
@@ -43,8 +47,12 @@ public final class SegmentFileScanner {
 
     /// `baseOffset` comes from the file name, and is the lowest offset that the file may contain.
     public SegmentFileScanner(FileChannel file, long baseOffset) throws IOException {
+        this(SegmentBytes.of(file), baseOffset);
+    }
+
+    SegmentFileScanner(SegmentBytes file, long baseOffset) {
         this.file = file;
-        this.fileSize = file.size();
+        this.fileSize = file.sizeBytes();
         this.nextOffset = baseOffset;
     }
 
@@ -54,13 +62,17 @@ public final class SegmentFileScanner {
             return Optional.empty();
         }
         Finding finding = read();
+        if (finding instanceof Damage && file.growing()) {
+            // The node may have completed the batch since it was read.
+            finding = isUnfinished() ? new Unfinished(position) : read();
+        }
         switch (finding) {
             case Intact(long at, RecordBatch batch) -> {
                 position = at + batch.sizeInBytes();
                 nextOffset = batch.nextOffset();
                 leaderEpoch = batch.partitionLeaderEpoch();
             }
-            case Damage _, ZeroTail _ -> stopped = true;
+            case Damage _, ZeroTail _, Unfinished _ -> stopped = true;
         }
         return Optional.of(finding);
     }
@@ -85,7 +97,7 @@ public final class SegmentFileScanner {
         if (size > left || size > Integer.MAX_VALUE) {
             return damage("the batch has " + size + " bytes, but only " + left + " are left in the file");
         }
-        return check(MemoryRecords.readableRecords(batchBytes(size))
+        return check(MemoryRecords.readableRecords(bytes(position, (int) size))
                 .batches()
                 .iterator()
                 .next());
@@ -112,11 +124,19 @@ public final class SegmentFileScanner {
         return new Damage(position, reason);
     }
 
-    /// A corrupt length can claim a gigabyte, so large batches are memory-mapped instead of read into the heap.
-    private ByteBuffer batchBytes(long size) throws IOException {
-        return size <= LARGEST_READ_BYTES
-                ? bytes(position, (int) size)
-                : file.map(FileChannel.MapMode.READ_ONLY, position, size);
+    /// A node writes whole blocks, so a batch that it has not finished has only zeros in its last block, and so has
+    /// the place of the next header.
+    private boolean isUnfinished() throws IOException {
+        if (fileSize - position < SMALLEST_BATCH_BYTES) {
+            return false;
+        }
+        long claimed = (long) bytes(position, SMALLEST_BATCH_BYTES).getInt(LENGTH_AT) + PREFIX_BYTES;
+        long end = position + Math.max(claimed, SMALLEST_BATCH_BYTES);
+        long lastBlock = (end - 1) / BLOCK_BYTES * BLOCK_BYTES;
+        if (lastBlock <= Math.max(position, file.journaled().end() - 1) || end > fileSize) {
+            return false;
+        }
+        return isZero(bytes(lastBlock, (int) (Math.min(fileSize, end + SMALLEST_BATCH_BYTES) - lastBlock)));
     }
 
     private boolean restIsZero() throws IOException {
@@ -138,12 +158,6 @@ public final class SegmentFileScanner {
     }
 
     private ByteBuffer bytes(long at, int size) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(size);
-        while (bytes.hasRemaining()) {
-            if (file.read(bytes, at + bytes.position()) < 0) {
-                throw new IOException("the file was truncated while it was being read");
-            }
-        }
-        return bytes.flip();
+        return file.read(at, size);
     }
 }

@@ -3,6 +3,17 @@ package io.chronik.cli.segment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.log.FileLogStore;
+import io.chronik.log.PartitionLog;
+import io.chronik.log.PartitionLog.Origin;
+import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.TailOptions;
+import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.FileDisk;
+import io.chronik.log.sync.CommitJournal;
+import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,6 +22,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -108,6 +123,80 @@ class LogDumpTest {
         Run run = dump(segment.toString());
         assertThat(run.exitCode).isZero();
         assertThat(run.out).contains("zeros from position").contains("4096 preallocated bytes");
+    }
+
+    @Test
+    void recordsThatOnlyTheCommitJournalHasAreShown() throws IOException {
+        // Given: a node that runs, and a file that lacks all but its first batch.
+        Path dataDir = directory.resolve("data");
+        TopicIdPartition id = new TopicIdPartition(new Uuid(1, 2), 0, "orders");
+        Path file = dataDir.resolve("partitions/" + id.topicId() + "-0/00000000000000000000.log");
+        LogStoreOptions options =
+                LogStoreOptions.defaults().withJournalHalfBytes(64 << 10).withTails(TailOptions.NONE);
+        Disk disk = new FileDisk();
+        FileLogStore store = FileLogStore.open(disk, dataDir, options, _ -> {});
+        PartitionLog log = store.openOrCreate(id, LogSettings.defaults(), 1);
+        try (CommitJournal journal =
+                new CommitJournal(disk, dataDir, options, new AtOnce(), () -> 1, new AtomicReference<>(), _ -> {})) {
+            SyncTask first = append(log, "in the file");
+            first.sync();
+            log.onSynced(first);
+            assertThat(journal.isReady()).isTrue();
+            assertThat(journal.sync(List.of(append(log, "in the journal")))).isEmpty();
+            Files.write(file, Arrays.copyOf(Files.readAllBytes(file), (int) first.bytes()));
+
+            // When
+            Run run = dump("--records", file.toString());
+
+            // Then
+            assertThat(run.exitCode).isZero();
+            assertThat(run.out).contains("in the file", "in the journal", "2 batches");
+        } finally {
+            log.close();
+            store.close();
+        }
+    }
+
+    private static SyncTask append(PartitionLog log, String value) {
+        log.appendAsLeader(MemoryRecords.withRecords(Compression.NONE, record("k", value)), 1, Origin.CLIENT, 1_000);
+        return log.syncTask();
+    }
+
+    /// Runs a task on the calling thread, and a delayed one never.
+    private static final class AtOnce implements BackgroundExecutor {
+        @Override
+        public void execute(Runnable task) {
+            task.run();
+        }
+
+        @Override
+        public void after(long delayMs, Runnable task) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void aBatchWithoutItsLastBlockIsDamageOnlyIfNoNodeCanBeWritingIt() throws IOException {
+        // Given
+        Path partition = Files.createDirectories(directory.resolve("partitions/" + new Uuid(1, 2) + "-0"));
+        Files.createFile(directory.resolve("lock"));
+        byte[] batch = bytes(MemoryRecords.withRecords(Compression.NONE, record("k", "v".repeat(6_000))));
+        Path file = Files.write(
+                partition.resolve("00000000000000000000.log"), Arrays.copyOf(Arrays.copyOf(batch, 4096), 16_384));
+
+        // When
+        Run running = dump(file.toString());
+        Path next = Files.createFile(partition.resolve("00000000000000000001.log"));
+        Run rolled = dump(file.toString());
+        Files.move(next, directory.resolve("clean-shutdown"));
+        Run stopped = dump(file.toString());
+
+        // Then
+        assertThat(running.exitCode).isZero();
+        assertThat(running.out).contains("unfinished batch at position 0");
+        assertThat(rolled.exitCode).isEqualTo(1);
+        assertThat(stopped.exitCode).isEqualTo(1);
     }
 
     @Test

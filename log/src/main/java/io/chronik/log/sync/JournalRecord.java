@@ -57,6 +57,11 @@ record JournalRecord(long session, long sequence, long neededFrom, int sizeBytes
     /// One part: `bytes` bytes of a segment file from `position` on. They are stored at `dataAt` in the record.
     record Entry(Uuid topicId, int partition, long segmentBase, int position, int bytes, int dataAt) {}
 
+    /// Whether `other` has to be replayed if this is the newest record.
+    boolean needs(JournalRecord other) {
+        return other.session == session && other.sequence >= neededFrom;
+    }
+
     /// The most that a record with `parts` parts and `bytes` bytes of data takes, in any format.
     static long maxSizeBytes(int parts, long bytes) {
         return Math.ceilDiv(HEADER_BYTES + (long) parts * ENTRY_BYTES + bytes, PAGE_BYTES) * PAGE_BYTES;

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,6 +77,16 @@ public final class JournalReplay {
         }
     }
 
+    /// Reads the journal once, without needing write permission. `onFound` gets each valid record with its bytes,
+    /// which are valid only during the call. Returns the records, sorted by sequence number.
+    static List<JournalRecord> scan(Disk disk, Path path, BiConsumer<JournalRecord, ByteBuffer> onFound)
+            throws IOException {
+        try (DiskFile journal = disk.openToRead(path)) {
+            return new JournalReplay(disk, journal, false)
+                    .records(onFound).stream().map(Found::record).toList();
+        }
+    }
+
     private static long lastSequence(List<Found> records) {
         return records.isEmpty() ? 0 : records.getLast().record.sequence();
     }
@@ -134,13 +145,20 @@ public final class JournalReplay {
 
     /// All valid records, sorted by sequence number.
     private List<Found> records() throws IOException {
+        return records((_, _) -> {});
+    }
+
+    private List<Found> records(BiConsumer<JournalRecord, ByteBuffer> onFound) throws IOException {
         List<Found> records = new ArrayList<>();
         for (long at = 0; at <= sizeBytes - Disk.SECTOR_BYTES; ) {
             int claimed = JournalRecord.claimedBytes(window, load(at, Disk.SECTOR_BYTES), at);
             boolean possible = claimed > 0 && at + claimed <= sizeBytes && claimed <= window.capacity();
             Optional<JournalRecord> record =
                     possible ? JournalRecord.parse(window.slice(load(at, claimed), claimed), at) : Optional.empty();
-            if (record.isPresent()) records.add(new Found(at, record.get()));
+            if (record.isPresent()) {
+                records.add(new Found(at, record.get()));
+                onFound.accept(record.get(), window.slice(load(at, claimed), claimed));
+            }
             at += record.isPresent() ? claimed : Disk.SECTOR_BYTES;
         }
         records.sort(Comparator.comparingLong(found -> found.record.sequence()));
@@ -163,10 +181,8 @@ public final class JournalReplay {
     private static List<Found> needed(List<Found> records) {
         if (records.isEmpty()) return records;
         JournalRecord newest = records.getLast().record;
-        List<Found> needed = records.stream()
-                .filter(found -> found.record.session() == newest.session())
-                .filter(found -> found.record.sequence() >= newest.neededFrom())
-                .toList();
+        List<Found> needed =
+                records.stream().filter(found -> newest.needs(found.record)).toList();
         long missing = newest.sequence() - newest.neededFrom() + 1 - needed.size();
         if (missing > 0) {
             LOG.atError()

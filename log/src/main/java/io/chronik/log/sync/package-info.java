@@ -5,7 +5,7 @@
 /// chain of [SyncStrategy] objects:
 ///
 /// - [JournaledSync] writes a small one to the [CommitJournal] (ADR 0019), which [JournalReplay] reads after a
-///   crash.
+///   crash. [JournaledBytes] reads it for tools.
 /// - [AdaptiveSync] uses one `syncfs` for several files where that is reliable and faster (ADR 0015).
 /// - [ParallelSync] fsyncs each file.
 @NullMarked
