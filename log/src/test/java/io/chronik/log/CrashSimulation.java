@@ -7,6 +7,7 @@ import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailLimits;
+import io.chronik.log.file.Tails;
 import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.SyncTask;
@@ -21,7 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/// Some logs of one directory under one seed: appends, syncs in every way that there is, rolls, retention,
+/// Some logs of one directory under one seed: appends, slow readers, syncs of every kind, rolls, retention,
 /// truncations, deletions, full disks, failed syncs, kills, power cuts (also while a start recovers), on a
 /// [SimulatedDisk], compared with a model after every restart.
 ///
@@ -42,7 +43,11 @@ final class CrashSimulation {
     private final LogSettings settings;
     private final List<SimulatedLog> all = new ArrayList<>();
     private final JournalThread journalThread = new JournalThread();
+    private final SimulatedReaders readers;
     private final int journalHalfBytes;
+
+    /// How often a step is followed by a read. Readers that are behind keep a log from using direct I/O.
+    private final int readPercent;
 
     /// How often a group commit is of the whole file system, or of the commit journal.
     private final int togetherPercent;
@@ -121,6 +126,8 @@ final class CrashSimulation {
         this.togetherPercent = random.nextInt(3) * 30;
         this.journaledPercent = random.nextInt(4) * 30;
         this.calmPercent = random.nextInt(3) * 49;
+        this.readPercent = random.nextInt(3) * 15;
+        this.readers = new SimulatedReaders(disk, random);
         disk.createDirectories(DATA.resolve("partitions"));
     }
 
@@ -131,7 +138,7 @@ final class CrashSimulation {
         int block = SimulatedDirectWrites.SECTOR_BYTES;
         int piece = block << random.nextInt(3);
         return new TailLimits(
-                piece * (4 + random.nextInt(40)),
+                piece * (4 + random.nextInt(40)) + random.nextInt(piece),
                 1 + random.nextInt(2 * MAX_LOGS),
                 random.nextInt(8) > 0,
                 block,
@@ -161,9 +168,11 @@ final class CrashSimulation {
             }
             for (int i = 0; i < STEPS * all.size(); i++) {
                 step(any());
+                if (random.nextInt(100) < readPercent) readers.read(any());
                 sweepSometimes();
             }
-            restart(true);
+            if (random.nextInt(4) == 0) closeAndOpen();
+            else restart(true);
         } catch (IOException | RuntimeException | AssertionError e) {
             throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
         }
@@ -248,7 +257,8 @@ final class CrashSimulation {
         disk.faults(SimulatedDisk.Faults.NONE);
     }
 
-    private void truncate(SimulatedLog log) {
+    private void truncate(SimulatedLog log) throws IOException {
+        readers.sendCopies(log);
         journalThread.runPending();
         log.truncate();
     }
@@ -293,6 +303,9 @@ final class CrashSimulation {
     private void closeAndOpen() throws IOException {
         journalThread.runPending();
         all.forEach(SimulatedLog::close);
+        readers.sendAll();
+        Tails.Usage left = logs.tails().usage();
+        check(left.tails() == 0 && left.usedBytes() == 0, "still in use after all logs were closed: " + left);
         if (random.nextInt(4) > 0) {
             logs.journal().close();
             if (random.nextInt(4) > 0) logs.closedLogs().write();
@@ -327,6 +340,7 @@ final class CrashSimulation {
     private void begin() throws IOException {
         logs.failure.set(null);
         journalThread.kill();
+        readers.forget();
         logs.syncBeforeOpen(random.nextBoolean());
         logs.begin();
     }

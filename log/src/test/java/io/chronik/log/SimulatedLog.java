@@ -6,11 +6,13 @@ import io.chronik.log.batch.AppendResult.Appended;
 import io.chronik.log.batch.AppendResult.Duplicate;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -214,6 +216,24 @@ final class SimulatedLog {
         }
         List<String> found = TestLogs.readAll(log.view(), startOffset);
         check(found.equals(expected), "records differ: " + found.size() + " found, " + expected.size() + " expected");
+    }
+
+    /// A slice from a random offset, mostly near the end, and often cut by its size limit.
+    Optional<LogSlice> readSomewhere() throws IOException {
+        if (end() <= startOffset) return Optional.empty();
+        long back = random.nextLong(Math.min(end() - startOffset, random.nextBoolean() ? 8 : Long.MAX_VALUE));
+        long offset = end() - 1 - back;
+        var _ = log.view().isInMemory(offset);
+        LogSlice slice = log.view().read(offset, Long.MAX_VALUE, random.nextInt(3000), true);
+        List<String> found = Batches.values(slice.copy());
+        List<String> expected = new ArrayList<>();
+        for (Entry entry : model) {
+            if (entry.endOffset() <= offset || expected.size() >= found.size()) continue;
+            for (int i = 0; i < entry.values.size(); i++)
+                expected.add(entry.baseOffset + i + "=" + entry.values.get(i));
+        }
+        check(!found.isEmpty() && found.equals(expected), "wrong records from offset " + offset);
+        return Optional.of(slice);
     }
 
     private void compareLookups(LogView view) {

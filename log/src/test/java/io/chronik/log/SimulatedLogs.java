@@ -4,12 +4,14 @@ import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.checkpoint.HighWatermarks;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
+import io.chronik.log.file.TailLimits;
 import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.sync.AdaptiveSync;
@@ -19,8 +21,10 @@ import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -32,6 +36,9 @@ public final class SimulatedLogs {
     private static final String PARTITIONS = "partitions";
     private static final String QUARANTINE = "quarantine";
 
+    /// Tails are swept after this many group commits rather than by a timer, so they add no events to a seed.
+    private static final int SYNCS_PER_SWEEP = 16;
+
     private final SimulatedDisk disk;
     private final Path dataDir;
     private final CommitJournal journal;
@@ -39,6 +46,8 @@ public final class SimulatedLogs {
     private final HighWatermarks highWatermarks;
     private final ClosedPartitions closed;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final Queue<Runnable> sweeps = new ArrayDeque<>();
+    private int syncs;
 
     /// Where what no event may wait for runs.
     public interface Background {
@@ -86,11 +95,19 @@ public final class SimulatedLogs {
                 options,
                 true,
                 journal,
-                Tails.none(disk, dataDir, new AtOnce()),
+                tails(options.tails()),
                 failure,
                 this::onSyncFailed);
         this.highWatermarks = HighWatermarks.open(disk, dataDir);
         this.closed = new ClosedPartitions(services, highWatermarks);
+    }
+
+    private Tails tails(TailOptions options) {
+        int block = SimulatedDirectWrites.SECTOR_BYTES;
+        TailLimits limits =
+                new TailLimits(options.memoryBytes(), 8, options.directWrites(), block, 2 * block, 4 * block, 2, 0, 0);
+        AtOnce background = new AtOnce((_, sweep) -> sweeps.add(sweep));
+        return new Tails(disk, dataDir, DiskSpace.all(disk, dataDir), limits, background, failure, this::onSyncFailed);
     }
 
     /// Takes the directory as a new process does after any end of the one before.
@@ -119,6 +136,7 @@ public final class SimulatedLogs {
 
     /// Makes `tasks` durable, in this way as far as it can be had.
     public void sync(List<SyncTask> tasks, Round round) throws IOException {
+        if (++syncs % SYNCS_PER_SWEEP == 0 && !sweeps.isEmpty()) sweeps.remove().run();
         List<SyncTask> others = round == Round.JOURNAL && journal.isReady() ? journal.sync(tasks) : tasks;
         if (others.isEmpty()) return;
         if (round == Round.FILE_SYSTEM) {

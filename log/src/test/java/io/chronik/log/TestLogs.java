@@ -207,6 +207,10 @@ public final class TestLogs {
         return dataDir.resolve("partitions").resolve(PartitionDirectory.name(ID.topicId(), ID.partition()));
     }
 
+    public PartitionDirectory partitionDirectory() throws IOException {
+        return new PartitionDirectory(disk, services.partitions(), directory(), ID);
+    }
+
     public Path segment(long baseOffset) {
         return directory().resolve(String.format(java.util.Locale.ROOT, "%020d.log", baseOffset));
     }

@@ -250,6 +250,7 @@ public final class SimulatedNode {
             this.load = new LoadMonitor(process.exactLane(), cluster::runnablePerCpu, SESSION_MS);
             SimulatedLogs logs =
                     SimulatedLogs.open(disk, DATA, options(), new LogBackground(), chance.random()::nextLong);
+            if (id % 2 == 1) logs.useNewestFormats();
             this.store = new SimulatedStore(
                     logs,
                     new VirtualSyncer(process, chance, logs, cluster.faults()),
@@ -339,7 +340,13 @@ public final class SimulatedNode {
                     1_000_000,
                     500,
                     cluster.faults().journal() ? 256 << 10 : 0,
-                    TailOptions.NONE);
+                    tails());
+        }
+
+        /// Files are written late only where there is a commit journal, which makes that worthwhile.
+        private TailOptions tails() {
+            boolean late = cluster.faults().journal();
+            return late || id % 2 == 1 ? new TailOptions(16 << 10, late) : TailOptions.NONE;
         }
 
         /// By how much its timeouts are extended.

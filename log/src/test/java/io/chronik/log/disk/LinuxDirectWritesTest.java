@@ -76,6 +76,54 @@ class LinuxDirectWritesTest {
     }
 
     @Test
+    void writesMorePiecesThanOneRequestTakes() throws IOException {
+        try (DirectWrites writes = new FileDisk().directWrites(directory)) {
+            // Given
+            ByteBuffer memory = new FileDisk().memory(directory, 7 * BLOCK).bytes();
+            for (int i = 0; i < 7; i++) memory.put(i * BLOCK, (byte) (1 + i));
+            List<ByteBuffer> pieces = new ArrayList<>();
+            for (int i = 0; i < 1030; i++) pieces.add(memory.slice(i % 7 * BLOCK, BLOCK));
+            Path path = Files.createFile(directory.resolve("file"));
+            int file = writes.open(path);
+            writes.reserve(file, 0, 1031L * BLOCK);
+
+            // When
+            writes.write(List.of(new Write(file, BLOCK, pieces)));
+
+            // Then
+            writes.close(file);
+            byte[] content = Files.readAllBytes(path);
+            for (int i = 0; i < pieces.size(); i++)
+                assertThat(content[(1 + i) * BLOCK]).isEqualTo((byte) (1 + i % 7));
+        }
+    }
+
+    @Test
+    void aSectorIsWrittenWithoutTheRestOfItsPage() throws IOException {
+        // Given
+        Disk disk = new FileDisk();
+        byte[] content = new byte[2 * BLOCK];
+        new Random(1).nextBytes(content);
+        Path path = Files.write(directory.resolve("file"), content);
+        Optional<Disk.DiskFile> opened = LinuxSectorFile.open(disk, path);
+        assumeThat(opened).as("a device with sectors of 512 bytes").isPresent();
+        ByteBuffer sector =
+                disk.uncachedBuffer(path, BLOCK).put(0, content, 0, 512).limit(512);
+
+        // When
+        try (Disk.DiskFile file = opened.orElseThrow()) {
+            file.write(sector, 1536);
+            file.sync();
+            assertThatThrownBy(() -> file.write(sector.rewind(), 1)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> file.write(ByteBuffer.allocate(512), 0)).isInstanceOf(IOException.class);
+        }
+
+        // Then
+        System.arraycopy(content, 0, content, 1536, 512);
+        assertThat(Files.readAllBytes(path)).isEqualTo(content);
+    }
+
+    @Test
     void tellsOfOneWriteOfSeveralThatFails() throws IOException {
         try (DirectWrites writes = new FileDisk().directWrites(directory)) {
             int file = writes.open(Files.createFile(directory.resolve("file")));

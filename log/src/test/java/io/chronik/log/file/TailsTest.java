@@ -15,8 +15,10 @@ import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.FsyncFailure;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogSlice;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,55 @@ class TailsTest {
         assertThat(logs.journal().sync(List.of(log.syncTask()))).isEmpty();
 
         assertThat(TestLogs.readAll(log.view(), offset)).hasSize(1);
+    }
+
+    @Test
+    void aReadAtTheTailEndsWithTheLastBatchThatFits() throws IOException {
+        for (int i = 0; i < 3; i++) appendAndSync(log, 1000);
+
+        try (LogSlice slice = log.view().read(1, Long.MAX_VALUE, 2500, true)) {
+            assertThat(slice.isInMemory()).isTrue();
+            assertThat(Batches.values(slice.copy())).hasSize(2);
+        }
+    }
+
+    @Test
+    void aLogIsWrittenToThePageCacheWhileAReaderIsBehindItsMemory() throws IOException {
+        // Given
+        for (int sweeps = 0; sweeps < 2; sweeps++) {
+            for (int i = 0; i < 3; i++) appendAndSync(log, 1000);
+            logs.runTailWork();
+        }
+
+        // When
+        try (LogSlice slice = log.view().read(1, Long.MAX_VALUE, 1, true)) {
+            assertThat(slice.isInMemory()).isFalse();
+        }
+
+        // Then
+        for (int sweeps = 0; sweeps < 2; sweeps++) {
+            assertThat(writesDirectly()).isFalse();
+            logs.runTailWork();
+        }
+        assertThat(writesDirectly()).isTrue();
+    }
+
+    @Test
+    void memoryThatIsReturnedAfterTheLastTailHasEndedIsReleased() throws IOException {
+        // Given
+        appendAndSync(log, 10);
+        LogSlice slice = log.view().read(1, Long.MAX_VALUE, 1, true);
+        ByteBuffer lent = slice.lend().getFirst();
+        for (int sweeps = 0; sweeps < 3; sweeps++) logs.runTailWork();
+        assertThat(logs.tails().usage().tails()).isZero();
+        assertThat(lent.getLong(0)).as("the base offset").isOne();
+
+        // When
+        slice.close();
+        logs.runTailWork();
+
+        // Then: the simulated memory forgets its content.
+        assertThat(lent.getLong(0)).isNotEqualTo(1);
     }
 
     @Test

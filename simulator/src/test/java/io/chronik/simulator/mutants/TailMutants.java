@@ -34,6 +34,36 @@ final class TailMutants {
                     "Tail",
                     "&& !hasBlocksTo(preallocation, newEnd)",
                     "&& !hasBlocksTo(preallocation, newEnd) && end < 0"),
+            mutant(
+                    "a half of the journal is reused before the tails are written",
+                    "SegmentSync",
+                    "Tail.writeAll(tails, pace);\n        if (segments.size() >= MANY && ",
+                    "if ("),
+            mutant("a segment is listed in only one half", "DurableMark", "listedIn == list && ", ""),
+            mutant(
+                    "replay looks for records only at page boundaries",
+                    "JournalReplay",
+                    "claimed : Disk.SECTOR_BYTES",
+                    "claimed : Disk.PAGE_BYTES"),
+            mutant(
+                    "a record's checksum is for another position",
+                    "CommitJournal",
+                    "open.alignmentBytes(), position)",
+                    "open.alignmentBytes(), half.usedBytes)"),
+            mutant("a lent chunk is reused", "TailChunks", "users.decrementAndGet() == 0", "users.getAndSet(0) > 0"),
+            mutant("a loan is never returned", "TailSlice", "if (loan != null) loan.onReturned().run();", ""),
+            mutant("a chunk is merged with one in use", "TailMemory", " && free[order].get(index ^ 1)", ""),
+            mutant(
+                    "a memory shortage drops unwritten bytes",
+                    "Tail",
+                    "Math.min(writtenTo, (chunks.begin() + writtenTo) / 2 + tails.shareBytes())",
+                    "(chunks.begin() + end) / 2"),
+            mutant("a spill writes nothing", "Tail", "writeBuffered(from, chunks.views(from, end));", ""),
+            mutant(
+                    "nothing is written for a reader that is behind",
+                    "TailWriter",
+                    "tail.writeBuffered(write.position(), write.pieces());",
+                    ""),
             mutant("a complete segment keeps its zeros", "Tails", "tail.truncate(Long.MAX_VALUE);", ""),
             mutant("the end of a tail is not synced", "Tails", "file.sync(failure);", ""),
             mutant(
