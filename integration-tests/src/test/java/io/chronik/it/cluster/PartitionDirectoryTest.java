@@ -55,7 +55,7 @@ class PartitionDirectoryTest extends ClusterTestBase {
             void doTo(Path directory) throws IOException {
                 for (Path segment : segments(directory)) {
                     try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-                        file.truncate(file.size() / 3);
+                        file.truncate(ReplicaFiles.withoutZeros(Files.readAllBytes(segment)).length / 3);
                     }
                 }
             }

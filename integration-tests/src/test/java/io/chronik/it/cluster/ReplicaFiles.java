@@ -38,7 +38,7 @@ final class ReplicaFiles {
     }
 
     /// Batches end with a record's count of headers, which may be zero too, so both copies lose the same few bytes.
-    private static byte[] withoutZeros(byte[] bytes) {
+    static byte[] withoutZeros(byte[] bytes) {
         int end = bytes.length;
         while (end > 0 && bytes[end - 1] == 0) {
             end--;

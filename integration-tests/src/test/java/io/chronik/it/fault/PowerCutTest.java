@@ -6,26 +6,34 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
+import io.chronik.it.node.Pages;
 import io.chronik.it.wire.RawKafka;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.WakeupException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Logs that are busy enough for direct I/O survive kill -9, and simulated power loss on real file systems.
+/// Logs that are written late and with direct I/O survive kill -9, and simulated power loss on real file systems.
+/// So does every record that a consumer at their end has seen.
 /// `-Dit.cuts=N` (default 3) sets the number of power losses, and `-Dit.seed=N` the seed.
 @Tag("fault")
 class PowerCutTest {
@@ -38,6 +46,9 @@ class PowerCutTest {
 
     /// The number that each record is made of.
     private final Map<Place, Long> acknowledged = new ConcurrentHashMap<>();
+
+    /// The hash of each record that the consumer has seen.
+    private final Map<Place, Integer> consumed = new ConcurrentHashMap<>();
 
     /// Of the node's log, those of processes that have ended: a disk without power refuses direct writes too.
     private int linesBefore;
@@ -81,17 +92,24 @@ class PowerCutTest {
                     Place place = new Place(record.partition(), record.offset());
                     Long number = acknowledged.get(place);
                     if (number != null && Arrays.equals(record.value(), value(number))) acknowledged.remove(place);
+                    consumed.remove(place, Arrays.hashCode(record.value()));
                 });
             }
             assertThat(acknowledged.keySet())
                     .as("lost or changed, seed " + SEED)
+                    .isEmpty();
+            assertThat(consumed.keySet())
+                    .as("consumed, then lost or changed, seed " + SEED)
                     .isEmpty();
         }
     }
 
     private void endUnderLoad(NodeProcess node, String topic, int inFlight, Runnable end) throws InterruptedException {
         int enough = acknowledged.size() + 700 + random.nextInt(300);
+        int consumedBefore = consumed.size();
         long first = random.nextLong();
+        KafkaConsumer<byte[], byte[]> consumer = Clients.byteConsumer(node);
+        Thread reader = Thread.ofPlatform().start(() -> consume(consumer, topic));
         KafkaProducer<byte[], byte[]> producer =
                 Clients.byteProducer(node, "acks", "all", "linger.ms", 0, "batch.size", 500_000);
         Thread sender = Thread.ofPlatform().start(() -> send(producer, topic, first, new Semaphore(inFlight)));
@@ -100,16 +118,49 @@ class PowerCutTest {
                     .atMost(Duration.ofMinutes(2))
                     .pollInterval(Duration.ofMillis(10))
                     .ignoreExceptions() // Small files come and go.
-                    .until(() -> acknowledged.size() >= enough && hasRoomAhead(node));
+                    .until(() -> acknowledged.size() >= enough
+                            && consumed.size() > consumedBefore
+                            && hasRoomAhead(node)
+                            && hasTails(node));
             assertThat(node.logLines().stream().skip(linesBefore))
-                    .noneMatch(line -> line.contains("through the page cache"));
+                    .noneMatch(line -> line.contains("direct I/O") || line.contains("not kept in memory"));
             end.run();
             linesBefore = node.logLines().size();
         } finally {
             sender.interrupt();
             sender.join();
             producer.close(Duration.ZERO);
+            consumer.wakeup();
+            reader.join();
         }
+    }
+
+    /// Reads from the end of the topic until the consumer is woken up.
+    private void consume(KafkaConsumer<byte[], byte[]> consumer, String topic) {
+        List<TopicPartition> partitions = IntStream.range(0, PARTITIONS)
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .toList();
+        try {
+            consumer.assign(partitions);
+            consumer.seekToEnd(partitions);
+            while (true) {
+                for (var record : consumer.poll(Duration.ofSeconds(1))) {
+                    consumed.putIfAbsent(
+                            new Place(record.partition(), record.offset()), Arrays.hashCode(record.value()));
+                }
+            }
+        } catch (WakeupException over) {
+            // The node is gone.
+        } finally {
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    private static boolean hasTails(NodeProcess node) {
+        return Pages.get(node.httpAddress(), "/metrics")
+                .body()
+                .lines()
+                .anyMatch(line -> line.matches("chronik_tail_partitions [1-9].*"));
     }
 
     private void send(KafkaProducer<byte[], byte[]> producer, String topic, long first, Semaphore room) {

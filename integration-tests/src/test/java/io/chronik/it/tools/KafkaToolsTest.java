@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -213,6 +214,11 @@ class KafkaToolsTest {
         createTopic(topic, 1);
         produce(topic, lines(25));
         Path segment = segmentOf(topic);
+        // A busy log writes its file late, and trims the preallocated space once it is idle.
+        Awaitility.await("the file ends with its last batch")
+                .atMost(Duration.ofSeconds(60))
+                .pollDelay(Duration.ZERO)
+                .until(() -> Files.size(segment) % 4096 != 0);
         String dump = tool(
                         "org.apache.kafka.tools.DumpLogSegments",
                         "--deep-iteration",
