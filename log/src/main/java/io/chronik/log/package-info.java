@@ -14,7 +14,7 @@
 /// | `disk` | the file system port, its real implementation, and Linux system calls |
 /// | `batch` | the record batch format: parsing, validation, rewriting |
 /// | `epoch` | the first offset of each leader epoch |
-/// | `file` | a partition's directory, open segment files, and direct I/O |
+/// | `file` | a partition's directory, open segment files, and their tails in memory |
 /// | `segment` | one segment, its indexes, and damaged ranges |
 /// | `producer` | idempotence, transactions, and the last stable offset |
 /// | `sync` | group commit and the commit journal |

@@ -1,8 +1,8 @@
 /// The log's access to the file system. It knows nothing about records or segments.
 ///
 /// Start reading at [Disk], the port that tests replace with a simulated disk. [FileDisk] implements it, and uses
-/// [LinuxCalls] for what Java has no API for: `syncfs`, batched direct I/O, and page cache advice. Each of these
-/// has a portable fallback.
+/// [LinuxCalls] for what Java has no API for: `syncfs`, batched direct I/O, writes of single sectors, native memory
+/// and page cache advice. A log works without each of these.
 ///
 /// [CheckpointFile] replaces a small file atomically, and [DiskSpace] keeps a reserve of free space. A [LogFailure]
 /// fails one operation, whereas an [FsyncFailure] stops the process.
