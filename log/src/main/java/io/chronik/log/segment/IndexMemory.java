@@ -37,6 +37,7 @@ public final class IndexMemory {
                 ? 0
                 : 2 * index.sizeBytes() + RecentBatches.sizeBytes(last.file().recent());
         long counted = Math.max(0, bytes - FREE_BYTES) / STEP_BYTES * STEP_BYTES;
+        if (counted == countedBytes) return;
         pool.add(counted - countedBytes);
         countedBytes = counted;
     }
