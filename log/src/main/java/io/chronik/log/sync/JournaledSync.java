@@ -2,6 +2,7 @@ package io.chronik.log.sync;
 
 import io.chronik.log.file.Tail;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Sends small group commits to the [CommitJournal], and everything else to a strategy that fsyncs the segment
@@ -21,7 +22,11 @@ public final class JournaledSync implements SyncStrategy {
     }
 
     @Override
-    public void sync(List<SyncTask> tasks) throws IOException {
+    public void sync(List<SyncTask> asked) throws IOException {
+        // A log that was appended to while its last task was being taken asks again, but that task covered it.
+        List<SyncTask> tasks = new ArrayList<>(asked.size());
+        for (SyncTask task : asked) if (task.bytes() > 0) tasks.add(task);
+        if (tasks.isEmpty()) return;
         List<SyncTask> others = isForJournal(tasks) ? journal.sync(tasks) : tasks;
         if (!others.isEmpty()) files.sync(others);
     }

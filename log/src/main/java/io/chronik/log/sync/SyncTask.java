@@ -15,6 +15,7 @@ public interface SyncTask {
     /// The offset (exclusive) up to which the log will be durable.
     long endOffset();
 
+    /// How many of the log's bytes are not durable yet. With none, the task needs no I/O.
     long bytes();
 
     /// The tail that may hold bytes which the file does not have yet.
