@@ -65,8 +65,8 @@ public final class Lanes implements AutoCloseable {
         return workers;
     }
 
-    /// For consumers' reads from the disk, which must delay neither the event loops nor the workers. Never
-    /// interrupted. Tasks that arrive after [#close] are dropped.
+    /// For consumers' and followers' reads from the disk, which must delay neither the event loops nor the workers.
+    /// Never interrupted. Tasks that arrive after [#close] are dropped.
     public Executor diskReaders() {
         return diskReaders;
     }

@@ -24,8 +24,10 @@ final class ColdFetches {
     private final Executor diskReaders;
     private final Inbox<PartitionFetch> session;
 
-    /// Bounded by the session's fetches.
-    private final Queue<PartitionFetch> waiting = new ConcurrentLinkedQueue<>();
+    /// Both are bounded by the session's fetches. Producers wait for the first, so it has priority.
+    private final Queue<PartitionFetch> inSync = new ConcurrentLinkedQueue<>();
+
+    private final Queue<PartitionFetch> catchingUp = new ConcurrentLinkedQueue<>();
 
     private volatile boolean loading;
 
@@ -34,27 +36,34 @@ final class ColdFetches {
         this.session = session;
     }
 
-    void add(PartitionFetch fetch) {
-        waiting.add(fetch);
+    void add(PartitionFetch fetch, boolean catchesUp) {
+        (catchesUp ? catchingUp : inSync).add(fetch);
     }
 
     /// Starts to load about `maxBytes`, unless a load is running. The session's inbox is drained when it has ended.
     void loadNext(int maxBytes) {
-        if (loading || waiting.isEmpty()) return;
+        if (loading || (inSync.isEmpty() && catchingUp.isEmpty())) return;
         loading = true;
         diskReaders.execute(() -> Wakeups.batch(() -> load(maxBytes)));
     }
 
     private void load(int maxBytes) {
         try {
-            long bytes = 0;
-            for (PartitionFetch fetch; (bytes == 0 || bytes < maxBytes) && (fetch = waiting.poll()) != null; ) {
-                if (fetch.isCurrent()) bytes += load(fetch, maxBytes);
-            }
+            long bytes = loadFrom(inSync, maxBytes, maxBytes);
+            loadFrom(catchingUp, maxBytes - bytes, maxBytes);
         } finally {
             loading = false;
             session.drainSoon();
         }
+    }
+
+    /// Loads about `shareBytes`, but at least one fetch, so that neither queue starves. Returns the bytes loaded.
+    private long loadFrom(Queue<PartitionFetch> waiting, long shareBytes, int maxBytes) {
+        long bytes = 0;
+        for (PartitionFetch fetch; (bytes == 0 || bytes < shareBytes) && (fetch = waiting.poll()) != null; ) {
+            if (fetch.isCurrent()) bytes += load(fetch, maxBytes);
+        }
+        return bytes;
     }
 
     /// Returns the bytes loaded. The session reads the log again, and responds with the error if that fails too.

@@ -118,9 +118,9 @@ final class ReadyFetches {
         response.readFrom(catchingUp, maxBytes, true);
         while (!news.isEmpty() && nowMs - news.element().sinceMs >= NEWS_HELD_MS) {
             News next = news.remove();
-            if (next.isObsolete()) continue;
-            response.complete(
-                    next.fetch, next.fetch.from(next.fetch.watched.partition().view()));
+            PartitionView view = next.fetch.watched.partition().view();
+            // A fetch that has become due is on its way here, and the offsets may be those of another leader epoch.
+            if (!next.isObsolete() && !next.fetch.isDue(view)) response.complete(next.fetch, next.fetch.from(view));
         }
         return response.topics();
     }

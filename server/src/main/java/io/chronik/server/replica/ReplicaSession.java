@@ -194,13 +194,16 @@ final class ReplicaSession {
             ready.decide(fetch.watched.key(), fetch.rejection);
             fetch.watched.current = null;
         } else if (fetch.isCold(view)) {
-            cold.add(fetch);
+            cold.add(fetch, catchesUp(view));
         } else if (fetch.isDue(view)) {
-            boolean catchesUp = view.leading() && !view.assignment().isr().contains(replica);
-            ready.addDue(fetch, catchesUp, lane.nowMs());
+            ready.addDue(fetch, catchesUp(view), lane.nowMs());
         } else if (fetch.hasNews(view)) {
             ready.addNews(fetch, lane.nowMs());
         }
+    }
+
+    private boolean catchesUp(PartitionView view) {
+        return view.leading() && !view.assignment().isr().contains(replica);
     }
 
     /// Schedules a check of whichever request is waiting at that time.

@@ -536,6 +536,42 @@ class ReplicaSessionTest {
         }
     }
 
+    @Test
+    void aPartitionInTheIsrIsReadFromTheDiskBeforeThoseThatCatchUp() {
+        // Given
+        for (int index = 0; index < 4; index++) leaderWithColdRecord(index);
+        node.partitions.forEach((index, partition) -> {
+            if (index < 3) OneNode.assign(partition, OneNode.SELF, 2, List.of(OneNode.SELF));
+        });
+        openSession();
+
+        // When
+        Asked first = send(NODE_EPOCH, 50_000, at(0, 2, 0, -1, 0), at(1, 2, 0, -1, 0), at(2, 2, 0, -1, 0), at(3, 0));
+        Asked second = send(NODE_EPOCH, 50_000);
+
+        // Then
+        assertThat(first.only().partitionIndex()).isEqualTo(3);
+        assertThat(second.only().partitionIndex()).isZero();
+    }
+
+    @Test
+    void aDeposedLeaderSendsNoHighWatermark() {
+        // Given
+        Partition partition = node.leader(0, 1);
+        node.leader(1, 1);
+        Asked first = committedWithoutTelling(partition);
+
+        // When
+        Wakeups.batch(() -> {
+            OneNode.assign(partition, FOLLOWER, 2, List.of(OneNode.SELF, FOLLOWER));
+            node.time.advance(25); // The session's timer overtakes its inbox.
+        });
+
+        // Then
+        assertThat(first.partitions()).isEmpty();
+        assertThat(Errors.forCode(fetch().only().errorCode())).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
     private void throttle(long bytesPerSecond) {
         throttle.list(Map.of(node.topicId, new ReplicationThrottle.Partitions(true, Set.of())));
         throttle.limit(bytesPerSecond);
