@@ -64,6 +64,26 @@ class LogThreadsTest {
     }
 
     @Test
+    void recordsThatAnEarlierTaskHasSyncedAreReportedWithoutMoreIo() throws IOException {
+        // Given: a sync of which the log has not heard yet
+        FileLogStore store = open();
+        PartitionLog log = store.openOrCreate(TestLogs.ID, LogSettings.defaults(), 0);
+        var _ = log.appendAsLeader(Batches.of(1000, "v"), 1, PartitionLog.Origin.CLIENT, 0);
+        log.syncTask().sync();
+        List<SimulatedDisk.Operation> operations = new ArrayList<>();
+        disk.faults((operation, _) -> operations.add(operation));
+
+        // When
+        store.syncer().requestSync(new LogOwner(log));
+
+        // Then
+        assertThat(operations).isEmpty();
+        assertThat(log.view().durableEndOffset()).isEqualTo(1);
+        log.close();
+        store.close();
+    }
+
+    @Test
     void aClosedLogCanBeMovedAwayAndBack() throws IOException {
         // Given: two logs in the journal, of which one is closed
         FileLogStore store = open();
