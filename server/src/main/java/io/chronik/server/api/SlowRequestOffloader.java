@@ -36,9 +36,7 @@ public final class SlowRequestOffloader implements RequestInterceptor {
             ApiKeys.END_TXN);
 
     private static final int SMALL_REQUEST_BYTES = 16 * 1024;
-
-    /// A Metadata response with no more partitions than this is built on an event loop.
-    public static final int FEW_PARTITIONS = 1_000;
+    private static final int FEW_PARTITIONS = 1_000;
 
     private final RequestInterceptor interceptor;
     private final Supplier<ClusterImage> image;
@@ -61,20 +59,22 @@ public final class SlowRequestOffloader implements RequestInterceptor {
 
     @Override
     public void intercept(ClientRequest request, ApiHandler handler) {
-        if (isShort(request)) interceptor.intercept(request, handler);
+        if (isShort(request, image.get())) interceptor.intercept(request, handler);
         else passOffLoop(interceptor, request, handler);
     }
 
-    private boolean isShort(ClientRequest request) {
+    /// Whether `request` may be handled on an event loop.
+    public static boolean isShort(ClientRequest request, ClusterImage now) {
         ApiKeys api = request.header().apiKey();
         if (api == ApiKeys.PRODUCE || api == ApiKeys.FETCH || api == ApiKeys.API_VERSIONS) return true;
         if (request.bytes() > SMALL_REQUEST_BYTES) return false;
-        return request.body() instanceof MetadataRequest metadata ? isShort(metadata) : SHORT_WHEN_SMALL.contains(api);
+        return request.body() instanceof MetadataRequest metadata
+                ? isShort(metadata, now)
+                : SHORT_WHEN_SMALL.contains(api);
     }
 
     /// A producer's Metadata request should not queue behind administrative requests: its records wait for it.
-    private boolean isShort(MetadataRequest request) {
-        ClusterImage now = image.get();
+    private static boolean isShort(MetadataRequest request, ClusterImage now) {
         int partitions = 0;
         if (request.isAllTopics()) {
             for (TopicImage topic : now.topicsById().values()) {

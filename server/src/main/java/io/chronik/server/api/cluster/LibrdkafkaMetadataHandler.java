@@ -62,10 +62,8 @@ public final class LibrdkafkaMetadataHandler implements ApiHandler {
             withJustFenced.handle(request);
             return;
         }
-        int partitions =
-                topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
         Executor responder =
-                partitions > SlowRequestOffloader.FEW_PARTITIONS ? request::offLoop : environment.eventLoops;
+                SlowRequestOffloader.isShort(request, metadata.image()) ? environment.eventLoops : request::offLoop;
         var _ = checks.settled(leaders).thenRunAsync(request.guarded(() -> withJustFenced.handle(request)), responder);
     }
 

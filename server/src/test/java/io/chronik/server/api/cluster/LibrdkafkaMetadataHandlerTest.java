@@ -19,6 +19,7 @@ import io.chronik.server.peer.ScriptedPeers;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
@@ -41,13 +42,14 @@ class LibrdkafkaMetadataHandlerTest {
     private final ScriptedPeers peers = new ScriptedPeers(time.lane());
     private final ScriptedPeers.Peer leader = peers.to(LEADER, Purpose.LEADER_CHECKS);
     private final InMemoryMetadata metadata = new InMemoryMetadata();
+    private int builtOnEventLoops;
     private final LibrdkafkaMetadataHandler handler = new LibrdkafkaMetadataHandler(
             metadata,
             new MetadataHandler(
                     metadata,
                     (id, _) -> Optional.of(new AdvertisedAddress.Endpoint("node", id)),
                     new AutoTopicCreator(metadata, false)),
-            new LibrdkafkaMetadataHandler.Environment(SELF, peers, time.lane(), Runnable::run));
+            new LibrdkafkaMetadataHandler.Environment(SELF, peers, time.lane(), this::onEventLoop));
 
     @BeforeEach
     void createCluster() {
@@ -180,6 +182,27 @@ class LibrdkafkaMetadataHandlerTest {
 
         assertThat(requests).noneMatch(RecordedRequest::waits);
         assertThat(leader.askedAtMs).isEmpty();
+    }
+
+    @Test
+    void aResponseWithManyUnknownTopicsIsNotBuiltOnAnEventLoop() {
+        // Given
+        String[] names = IntStream.range(0, 2_000)
+                .mapToObj(i -> i == 0 ? "orders" : "t" + i)
+                .toArray(String[]::new);
+        List<RecordedRequest> requests = List.of(ask("orders"), ask(names));
+
+        // When
+        failOver();
+
+        // Then
+        assertThat(requests).noneMatch(RecordedRequest::waits);
+        assertThat(builtOnEventLoops).isOne();
+    }
+
+    private void onEventLoop(Runnable work) {
+        builtOnEventLoops++;
+        work.run();
     }
 
     private void addNode(int id, long epoch) {
