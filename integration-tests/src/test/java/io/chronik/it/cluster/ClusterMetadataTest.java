@@ -91,9 +91,13 @@ class ClusterMetadataTest {
                         .as("exit code of node %d", id)
                         .isZero();
             }
-            order.forEach(id -> {
+            for (int id : order) {
                 var _ = cluster.node(id).launch();
-            });
+                // Without a majority it cannot serve, but clients can connect and wait.
+                if (id == 1 && order.getFirst() == 1)
+                    ClusterProcess.await("client port of the first node")
+                            .untilAsserted(() -> cluster.raw(id).close());
+            }
             cluster.awaitHealthy(3);
         }
         produced.assertAllThere(cluster);

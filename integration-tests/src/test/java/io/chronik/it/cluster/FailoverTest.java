@@ -1,11 +1,13 @@
 package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import io.chronik.it.cluster.load.AckClock;
 import io.chronik.it.cluster.network.ClusterNetwork;
 import io.chronik.it.cluster.network.NetnsNetwork;
 import io.chronik.it.node.Clients;
+import io.chronik.it.wire.RawKafka;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,12 @@ import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -105,6 +113,42 @@ class FailoverTest extends ClusterTestBase {
                 () -> leaderThatIsNotController(topic),
                 id -> cluster.node(id).suspend(),
                 id -> cluster.node(id).resume());
+    }
+
+    @Test
+    void librdkafkaLearnsTheNewLeaderFromItsFirstRequest() {
+        // Given
+        String topic = cluster.createTopic("librdkafka", 1, 3);
+        int victim = leaderThatIsNotController(topic);
+        try (RawKafka kafka = cluster.raw(cluster.raftLeader())) {
+            var greeting = new ApiVersionsRequestData()
+                    .setClientSoftwareName("librdkafka")
+                    .setClientSoftwareVersion("2");
+            kafka.wire().call(ApiKeys.API_VERSIONS, 3, greeting, ApiVersionsResponseData.class);
+            long beginNs = System.nanoTime();
+            assertThat(leaderIn(metadata(kafka, topic))).isEqualTo(victim);
+
+            // When
+            cluster.node(victim).kill();
+            MetadataResponseData response = metadata(kafka, topic);
+
+            // Then, unless the machine is so slow that the node has stopped waiting after its one second
+            assumingThat(System.nanoTime() - beginNs < 1_000_000_000, () -> {
+                assertThat(leaderIn(response)).isIn(cluster.others(victim));
+                assertThat(response.brokers().find(victim))
+                        .as("the fenced node")
+                        .isNotNull();
+            });
+        }
+    }
+
+    private static MetadataResponseData metadata(RawKafka kafka, String topic) {
+        var request = new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(topic)));
+        return kafka.wire().call(ApiKeys.METADATA, 12, request, MetadataResponseData.class);
+    }
+
+    private static int leaderIn(MetadataResponseData response) {
+        return response.topics().iterator().next().partitions().getFirst().leaderId();
     }
 
     private int leaderThatIsNotController(String topic) {
