@@ -76,7 +76,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private Role role = new Role.Starting(new ArrayList<>());
     /// The last known controller.
     private int lastController = NO_LEADER;
-    /// When this node lost its connection to [#lastController], if it has.
+    /// When a connection to [#lastController] was last closed or refused, if one was.
     private OptionalLong controllerLostMs = OptionalLong.empty();
     private volatile NodeProbe probe = NodeProbe.NONE;
     private volatile int controllerId = NO_LEADER;
