@@ -9,6 +9,7 @@ import io.chronik.base.Wakeups;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.replication.Acks;
 import io.chronik.replication.Partition;
 import io.chronik.server.api.records.FetchMeter;
 import io.chronik.server.api.records.LeaderHints;
@@ -59,6 +60,7 @@ class IncrementalFetchTest {
     private int lookups;
     private int authorizations;
     private ReadPermissions permissions = new ReadPermissions("first", _ -> ++authorizations > 0);
+    private int minBytes = 1;
     private int maxBytes = 1 << 20;
     private int sessionId;
     private int epoch;
@@ -111,7 +113,7 @@ class IncrementalFetchTest {
     private RecordedRequest send(int id, int sessionEpoch, List<Integer> forgotten, FetchPartition... partitions) {
         FetchRequestData data = new FetchRequestData()
                 .setMaxWaitMs(WAIT_MS)
-                .setMinBytes(1)
+                .setMinBytes(minBytes)
                 .setMaxBytes(maxBytes)
                 .setSessionId(id)
                 .setSessionEpoch(sessionEpoch)
@@ -166,6 +168,21 @@ class IncrementalFetchTest {
         commit(2, 0);
 
         assertThat(told(waiting)).containsExactly("0:1", "2:1");
+    }
+
+    @Test
+    void aFetchThatDoesNotWaitHasEveryAcknowledgedRecord() {
+        // Given
+        subscribe();
+        minBytes = 0;
+        assertThat(told(next())).isEmpty();
+        List<RecordedRequest> afterAck = new ArrayList<>();
+        Partition written = partition(1);
+        written.lane().execute(() -> written.append(OneNode.batch("a"), Acks.ALL, 1_000, _ -> afterAck.add(next())));
+        // When
+        commit();
+        // Then
+        assertThat(told(afterAck.getFirst())).containsExactly("1:1");
     }
 
     @Test

@@ -343,7 +343,7 @@ class FetchedSlicesTest {
     void encryptedSlicesArriveExactlyAndInOrder() throws Exception {
         TestCa authority = new TestCa();
         RequestHandler handler = request -> request.reply(
-                response(slice(1000, 3_000_000, true), slice(5, 70_000, false), slice(4_000_000, 190_000, true)));
+                response(slice(1000, 3_000_000, true), lending(5, 70_000), slice(4_000_000, 190_000, true)));
         try (TestServer server = encrypted(authority, handler);
                 RawClient client = new RawClient(
                         authority.connect(server.listener.address().getPort(), null))) {
