@@ -80,14 +80,20 @@ public final class Partition {
         listener.onChange(view());
     }
 
-    /// Calls `listener` after every change. Any thread: a caller that reads [#view()] afterwards misses no change.
-    public void subscribe(HighWatermarkListener listener) {
-        replica.listeners().add(listener);
-    }
-
-    /// Any thread. From outside the lane, a notification that has begun may still reach `listener`.
     public void removeListener(HighWatermarkListener listener) {
         replica.listeners().remove(listener);
+    }
+
+    /// Runs `subscriber` on the lane for every change that a consumer can see, before any append is acknowledged
+    /// because of it. It must not block or change the partition. Any thread: a caller that reads [#view()]
+    /// afterwards misses no change.
+    public void subscribe(Runnable subscriber) {
+        replica.subscribers().add(subscriber);
+    }
+
+    /// Any thread. A notification that has begun may still reach `subscriber`.
+    public void unsubscribe(Runnable subscriber) {
+        replica.subscribers().remove(subscriber);
     }
 
     /// Calls `listener` after every append as the leader.
@@ -396,6 +402,7 @@ public final class Partition {
         replica.publish();
         replica.notifyListeners();
         replica.listeners().clear();
+        replica.subscribers().clear();
         replica.endListeners().clear();
         return true;
     }

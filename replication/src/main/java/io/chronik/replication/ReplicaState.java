@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicIdPartition;
 
 /// The state that a replica has in every role: its log, its assignment, its high watermark and its listeners. The
 /// [Partition] owns it and shares it with its current [ReplicaRole]. Used on the partition's lane, except for
-/// [#view()].
+/// [#view()] and [#subscribers()].
 final class ReplicaState {
     final Partition partition;
     final TopicIdPartition id;
@@ -23,6 +23,7 @@ final class ReplicaState {
     private final DiskSyncer syncer;
     private final DiskSyncer.Client syncClient = new SyncClient();
     private final Set<HighWatermarkListener> listeners = new CopyOnWriteArraySet<>();
+    private final Set<Runnable> subscribers = new CopyOnWriteArraySet<>();
     private final Set<LogEndListener> endListeners = new CopyOnWriteArraySet<>();
     private Assignment assignment = Assignment.NONE;
     private ReplicaRole role = new ReplicaRole.Idle();
@@ -164,12 +165,25 @@ final class ReplicaState {
     }
 
     void publish() {
-        LogView before = view.log();
-        view = state();
+        PartitionView before = view;
+        PartitionView now = state();
+        view = now;
         // Retention and truncation move no high watermark, but can put a reader's position out of range.
-        boolean shrunk =
-                view.log().startOffset() > before.startOffset() || view.log().endOffset() < before.endOffset();
+        boolean shrunk = now.log().startOffset() > before.log().startOffset()
+                || now.log().endOffset() < before.log().endOffset();
+        if (shrunk || differsForConsumers(before, now)) subscribers.forEach(Runnable::run);
         if (shrunk && !listeners.isEmpty()) lane.execute(this::notifyListeners);
+    }
+
+    private static boolean differsForConsumers(PartitionView before, PartitionView now) {
+        return now.highWatermark() != before.highWatermark()
+                || now.lastStableOffset() != before.lastStableOffset()
+                || now.role() != before.role()
+                || !now.assignment().equals(before.assignment());
+    }
+
+    Set<Runnable> subscribers() {
+        return subscribers;
     }
 
     private PartitionView state() {

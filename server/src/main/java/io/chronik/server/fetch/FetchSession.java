@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Its requests can come from different connections and end on a disk reader, so the methods are synchronized. None
 /// of them blocks.
 final class FetchSession {
-    /// Estimated heap, rounded up from what `integration-tests/limits.sh` measures.
-    private static final long SESSION_BYTES = 600;
+    /// Estimated heap, from the sizes of its objects and its two timers.
+    private static final long SESSION_BYTES = 1_000;
 
     /// Longer than a fetch waits.
     private static final long CLEANUP_MS = 70_000;

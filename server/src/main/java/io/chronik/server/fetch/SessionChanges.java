@@ -107,8 +107,9 @@ final class SessionChanges {
         return taken;
     }
 
-    /// The rest of a group commit comes first, so that one response has all of it.
+    /// The rest of a group commit comes first, so that one response has all of it. So do the wake-ups that it has
+    /// yet to submit, so that the producers' responses do not wait for the consumers'.
     private static void wake(@Nullable Runnable woken) {
-        if (woken != null) Wakeups.submit(woken);
+        if (woken != null) Wakeups.submit(() -> Wakeups.submit(woken));
     }
 }

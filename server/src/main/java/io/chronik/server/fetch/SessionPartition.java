@@ -1,14 +1,13 @@
 package io.chronik.server.fetch;
 
-import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.jspecify.annotations.Nullable;
 
 /// One partition of a [FetchSession]: what the client asks of it, what the client was last told, and the
-/// subscription to its replica. Guarded by its session, except for [#onChange] and [#muted].
-final class SessionPartition implements HighWatermarkListener {
+/// subscription to its replica. Guarded by its session, except for [#run] and [#muted].
+final class SessionPartition implements Runnable {
     private static final long NOT_TOLD = -1;
 
     final SessionTopic topic;
@@ -34,8 +33,9 @@ final class SessionPartition implements HighWatermarkListener {
         this.changes = changes;
     }
 
+    /// The replica has changed.
     @Override
-    public void onChange(PartitionView view) {
+    public void run() {
         if (!muted) changes.add(this);
     }
 
@@ -55,7 +55,7 @@ final class SessionPartition implements HighWatermarkListener {
     }
 
     void unsubscribe() {
-        if (replica != null) replica.removeListener(this);
+        if (replica != null) replica.unsubscribe(this);
         replica = null;
     }
 

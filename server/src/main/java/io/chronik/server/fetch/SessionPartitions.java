@@ -17,7 +17,7 @@ import org.apache.kafka.common.message.FetchRequestData.ForgottenTopic;
 /// client. A partition becomes pending when its replica or its target changes, and stays so until a fetch finds that
 /// it has no records, no error and no new offsets. A fetch looks at no others. Guarded by its session.
 final class SessionPartitions {
-    /// Estimated heap, rounded up from what `integration-tests/limits.sh` measures.
+    /// Estimated heap, rounded up from the sizes of the objects.
     private static final long TOPIC_BYTES = 300;
 
     private static final long PARTITION_BYTES = 220;
