@@ -314,7 +314,7 @@ final class SegmentedLog implements PartitionLog {
         LogSyncTask done = (LogSyncTask) task;
         if (!synced.onSynced(done)) return;
         segments.onSynced(done);
-        publish();
+        view = state();
         checkpoints.onDurable(done.endOffset());
         if (checkpoints.isDue(writtenBytes, lastAppendMs)) requestCheckpoint();
     }

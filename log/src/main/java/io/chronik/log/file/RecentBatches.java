@@ -14,12 +14,14 @@ public final class RecentBatches {
     /// `count` includes it.
     private final long[] entries;
 
+    private final long firstEntry;
     private volatile int count;
     private volatile @Nullable RecentBatches previous;
     /// The length of the chain while this chunk is the newest. Used only by the log's lane.
     private int chunks;
 
-    private RecentBatches(int capacity, @Nullable RecentBatches previous) {
+    private RecentBatches(int capacity, long firstEntry, @Nullable RecentBatches previous) {
+        this.firstEntry = firstEntry;
         this.entries = new long[capacity];
         this.previous = previous;
         this.chunks = previous == null ? 1 : Math.min(MAX_CHUNKS, previous.chunks + 1);
@@ -27,10 +29,11 @@ public final class RecentBatches {
 
     /// Adds a batch after `newest`, and returns the chunk that is now the newest.
     static RecentBatches append(@Nullable RecentBatches newest, int relativeOffset, int position) {
-        RecentBatches target = newest == null ? new RecentBatches(CHUNK_BATCHES / 8, null) : newest;
-        if (target.count == target.entries.length) target = new RecentBatches(CHUNK_BATCHES, cut(target));
+        long entry = (long) relativeOffset << 32 | position;
+        RecentBatches target = newest == null ? new RecentBatches(CHUNK_BATCHES / 8, entry, null) : newest;
+        if (target.count == target.entries.length) target = new RecentBatches(CHUNK_BATCHES, entry, cut(target));
         int at = target.count;
-        target.entries[at] = (long) relativeOffset << 32 | position;
+        target.entries[at] = entry;
         target.count = at + 1;
         return target;
     }
@@ -63,15 +66,9 @@ public final class RecentBatches {
     public static long find(@Nullable RecentBatches newest, long relativeOffset) {
         long key = relativeOffset << 32 | Integer.MAX_VALUE;
         for (RecentBatches chunk = newest; chunk != null; chunk = chunk.previous) {
-            int low = 0;
-            int high = chunk.count;
-            if (high == 0 || chunk.entries[0] > key) continue;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (chunk.entries[middle] <= key) low = middle + 1;
-                else high = middle;
-            }
-            return chunk.entries[low - 1];
+            if (chunk.firstEntry > key) continue;
+            // From the end, because most readers are at one of the last batches.
+            for (int i = chunk.count - 1; i >= 0; i--) if (chunk.entries[i] <= key) return chunk.entries[i];
         }
         return -1;
     }

@@ -96,8 +96,9 @@ public final class Tail implements DiskFile {
     @Override
     public void write(ByteBuffer source, long position) throws IOException {
         long newEnd = position + source.remaining();
-        if (!takeMemory(source.remaining())) tails.reclaim();
-        if (hold(source, position, newEnd)) return;
+        if (hold(source, position, newEnd, false)) return;
+        if (!isSpilled()) tails.reclaim();
+        if (hold(source, position, newEnd, true)) return;
         writer.spill(this);
         synchronized (this) {
             file.write(source, position);
@@ -105,19 +106,13 @@ public final class Tail implements DiskFile {
         }
     }
 
-    private synchronized boolean takeMemory(int bytes) {
-        activity.onAppend(bytes);
-        return spilled || growTo(end + bytes);
-    }
-
-    private boolean growTo(long position) {
-        return position <= chunks.capacity() || chunks.growTo(position, activity.chunkBytes(tails.shareBytes()));
-    }
-
-    /// Returns false, without appending, if the tail is spilled or there is no memory or disk space.
-    private synchronized boolean hold(ByteBuffer source, long position, long newEnd) throws IOException {
+    /// Returns false, without appending, if the tail is spilled or there is no memory or disk space. The
+    /// `lastTry` settles for the smallest chunks.
+    private synchronized boolean hold(ByteBuffer source, long position, long newEnd, boolean lastTry)
+            throws IOException {
         Invariant.check(position == end, "write at position %d, but the file ends at %d", position, end);
-        if (spilled || !growTo(newEnd)) return false;
+        if (!lastTry) activity.onAppend(source.remaining());
+        if (spilled || !hasMemoryTo(newEnd, lastTry)) return false;
         if (mayWriteLate && preallocation == null && activity.isBusy()) {
             preallocation = writer.preallocation(file.path(), end);
             mayWriteLate = preallocation != null;
@@ -130,6 +125,12 @@ public final class Tail implements DiskFile {
         }
         end = newEnd;
         return true;
+    }
+
+    private boolean hasMemoryTo(long position, boolean smallChunksToo) {
+        return position <= chunks.capacity()
+                || chunks.growTo(position, activity.chunkBytes(tails.shareBytes()))
+                || (smallChunksToo && chunks.growTo(position, limits.blockBytes()));
     }
 
     private boolean hasBlocksTo(Preallocation blocks, long position) {

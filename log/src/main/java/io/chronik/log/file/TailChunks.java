@@ -10,24 +10,22 @@ import org.jspecify.annotations.Nullable;
 /// the monitor of their [Tail].
 final class TailChunks {
     private final TailMemory memory;
+    private final ByteBuffer bytes;
     private final List<Chunk> chunks = new ArrayList<>();
     private long begin;
     private long capacity;
+
+    /// Where the last chunk starts, in the file and in memory. Nearly every access is within it, and then needs no
+    /// other object.
+    private long lastPosition;
+
+    private int lastAddress;
 
     /// The memory at `address` holds the file's bytes from `position` on. It is freed when the tail and all loans
     /// have released it.
     private record Chunk(long position, int address, int sizeBytes, AtomicInteger users) {
         long end() {
             return position + sizeBytes;
-        }
-
-        int addressOf(long filePosition) {
-            return address + (int) (filePosition - position);
-        }
-
-        /// How many bytes of [from, to) it has. It must contain `from`.
-        int count(long from, long to) {
-            return (int) (Math.min(to, end()) - from);
         }
 
         void release(TailMemory memory) {
@@ -37,6 +35,7 @@ final class TailChunks {
 
     TailChunks(TailMemory memory, long begin) {
         this.memory = memory;
+        this.bytes = memory.bytes();
         this.begin = begin;
         this.capacity = begin;
     }
@@ -56,6 +55,8 @@ final class TailChunks {
             int address = memory.take(chunkBytes);
             if (address == TailMemory.NONE) return false;
             chunks.add(new Chunk(capacity, address, chunkBytes, new AtomicInteger(1)));
+            lastPosition = capacity;
+            lastAddress = address;
             capacity += chunkBytes;
         }
         return true;
@@ -64,23 +65,18 @@ final class TailChunks {
     /// Copies the remaining bytes of `source` to `position`, without changing `source`.
     void put(long position, ByteBuffer source) {
         long to = position + source.remaining();
-        long at = position;
-        for (int i = indexOf(position); at < to; i++) {
-            Chunk chunk = chunks.get(i);
-            int count = chunk.count(at, to);
-            memory.bytes().put(chunk.addressOf(at), source, source.position() + (int) (at - position), count);
+        for (long at = position; at < to; ) {
+            int count = contiguousBytes(at, to);
+            bytes.put(addressOf(at), source, source.position() + (int) (at - position), count);
             at += count;
         }
     }
 
     /// Appends [from, to) to `target`.
     void get(long from, long to, ByteBuffer target) {
-        long at = from;
-        for (int i = indexOf(from); at < to; i++) {
-            Chunk chunk = chunks.get(i);
-            int count = chunk.count(at, to);
-            target.put(target.position(), memory.bytes(), chunk.addressOf(at), count);
-            target.position(target.position() + count);
+        for (long at = from; at < to; ) {
+            int count = contiguousBytes(at, to);
+            target.put(target.position(), bytes, addressOf(at), count).position(target.position() + count);
             at += count;
         }
     }
@@ -88,11 +84,9 @@ final class TailChunks {
     /// Views, not copies, of the memory for [from, to).
     List<ByteBuffer> views(long from, long to) {
         List<ByteBuffer> views = new ArrayList<>(2);
-        long at = from;
-        for (int i = indexOf(from); at < to; i++) {
-            Chunk chunk = chunks.get(i);
-            int count = chunk.count(at, to);
-            views.add(memory.bytes().slice(chunk.addressOf(at), count));
+        for (long at = from; at < to; ) {
+            int count = contiguousBytes(at, to);
+            views.add(bytes.slice(addressOf(at), count));
             at += count;
         }
         return views;
@@ -120,10 +114,21 @@ final class TailChunks {
         chunks.subList(0, count).clear();
     }
 
+    private int addressOf(long position) {
+        if (position >= lastPosition) return lastAddress + (int) (position - lastPosition);
+        Chunk chunk = chunks.get(indexOf(position));
+        return chunk.address() + (int) (position - chunk.position());
+    }
+
+    /// How many bytes of [from, to) are in the chunk that contains `from`.
+    private int contiguousBytes(long from, long to) {
+        long end = from >= lastPosition ? capacity : chunks.get(indexOf(from)).end();
+        return (int) (Math.min(to, end) - from);
+    }
+
     /// The index of the last chunk that starts at or below `position`.
     private int indexOf(long position) {
-        int high = chunks.size() - 1;
-        if (high <= 0 || chunks.get(high).position() <= position) return Math.max(0, high);
+        int high = chunks.size();
         int low = 0;
         while (high - low > 1) {
             int middle = (low + high) >>> 1;
