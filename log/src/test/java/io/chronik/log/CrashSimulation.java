@@ -209,6 +209,7 @@ final class CrashSimulation {
         for (int i = random.nextInt(4); i > 1; i--) logs.openFiles().sweep();
         if (random.nextInt(4) == 0) journalThread.runPending();
         if (random.nextInt(10) == 0) logs.runTailWork();
+        if (seed % 5 < 2 && random.nextInt(20) == 0) logs.journal().grow();
         if (random.nextInt(30) == 0 && seed % 2 == 0) logs.journal().useSectors();
         if (random.nextInt(100) == 0) {
             journalThread.runPending();

@@ -141,7 +141,7 @@ public final class Tail implements DiskFile {
     /// background. Starting right after a group commit keeps the write out of the next one's way.
     public void onDurable(long position) {
         synchronized (this) {
-            if (spilled || due || position - writtenTo < tails.shareBytes()) return;
+            if (spilled || due || position - writtenTo < Math.min(limits.pieceBytes(), 2 * tails.shareBytes())) return;
             due = true;
         }
         writer.writeSoon(this);

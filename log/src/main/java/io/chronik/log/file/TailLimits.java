@@ -38,8 +38,8 @@ public record TailLimits(
                 256);
     }
 
-    /// The largest chunk for one of `tails` tails, and how much it may leave unwritten. Unused parts of chunks and
-    /// unwritten bytes each take at most a quarter of the memory that way.
+    /// The largest chunk for one of `tails` tails. It may leave twice as much unwritten, so unused parts of chunks
+    /// take at most a quarter of the memory, and unwritten bytes half.
     int shareBytes(int tails) {
         return Integer.highestOneBit(Math.clamp(memoryBytes / 4 / Math.max(1, tails), blockBytes, pieceBytes));
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /// The file is preallocated with zeros and has two halves. Each group commit appends one [JournalRecord] to the
 /// active half, so a write never changes the file's size or block allocation. When the active half is full, or two
 /// seconds after its first record, the halves switch and a background thread fsyncs the segment files that the old
-/// half covers.
+/// half covers. With hundreds of busy logs, the halves grow once.
 ///
 /// ## Invariants
 ///
@@ -58,11 +58,15 @@ public final class CommitJournal implements AutoCloseable {
     /// The halves switch this long after the active half's first record, even if it is not full.
     private static final long MAX_AGE_MS = 2_000;
 
-    private static final int ZEROS_BYTES = 1 << 20;
+    /// A full half that covers more segments than this leaves each of them only a small write, so the journal grows.
+    private static final int MANY_SEGMENTS = 256;
+
+    /// The journal grows once, by this factor. It is not that large from the start, because recovery reads all of it.
+    private static final int GROWTH = 4;
 
     private final Disk disk;
     private final Path dataDir;
-    private final int halfBytes;
+    private final JournalSpace space;
 
     /// The most segment files that one half keeps open.
     private final int maxSegments;
@@ -77,6 +81,8 @@ public final class CommitJournal implements AutoCloseable {
     private final JournalHalf[] halves = {new JournalHalf(), new JournalHalf()};
 
     private State state = State.NOT_CREATED;
+    private Size size = Size.INITIAL;
+    private int halfBytes;
     private @Nullable DiskFile file;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
@@ -102,6 +108,16 @@ public final class CommitJournal implements AutoCloseable {
         NONE
     }
 
+    private enum Size {
+        INITIAL,
+        /// The file is extended after the next switch of halves.
+        WANTS_MORE,
+        /// The file is extended, and the larger halves are not in use yet.
+        EXTENDED,
+        /// The journal has grown, or could not.
+        FINAL
+    }
+
     /// `sessionIds` returns numbers that no other process start has used.
     /// `failure` holds the directory's first fsync failure, and `onSyncFailed` is told of failures on the
     /// background thread.
@@ -115,6 +131,7 @@ public final class CommitJournal implements AutoCloseable {
             Consumer<Throwable> onSyncFailed) {
         this.disk = disk;
         this.dataDir = dataDir;
+        this.space = new JournalSpace(disk, path());
         this.halfBytes = options.journalHalfBytes();
         this.maxSegments = Math.max(1_000, options.maxOpenFiles() / 2);
         this.background = background;
@@ -155,7 +172,7 @@ public final class CommitJournal implements AutoCloseable {
     private void create() {
         try {
             boolean found = disk.exists(path());
-            if (!found) writeZeros();
+            if (!found) space.create(2 * halfBytes);
             long lastSequence = found ? JournalReplay.lastSequence(disk, path()) : 0;
             synchronized (this) {
                 if (state == State.BEING_CREATED) open(lastSequence);
@@ -169,24 +186,6 @@ public final class CommitJournal implements AutoCloseable {
                 state = State.NONE;
             }
         }
-    }
-
-    private void writeZeros() throws IOException {
-        Path unfinished = dataDir.resolve(FILE + ".tmp");
-        int size = 2 * halfBytes;
-        ByteBuffer zeros = ByteBuffer.allocateDirect(Math.min(ZEROS_BYTES, size));
-        try (DiskFile created = disk.open(unfinished, true)) {
-            for (int at = 0; at < size; at += zeros.limit()) {
-                created.write(zeros.clear().limit(Math.min(zeros.capacity(), size - at)), at);
-            }
-            created.sync();
-        } catch (IOException e) {
-            disk.delete(unfinished);
-            throw e;
-        }
-        disk.dropCached(unfinished, 0, size);
-        disk.rename(unfinished, path());
-        disk.syncDirectory(dataDir);
     }
 
     /// Opens the file and writes a reset with the next sequence number. A file of the wrong size is then deleted.
@@ -210,10 +209,11 @@ public final class CommitJournal implements AutoCloseable {
     public synchronized List<SyncTask> sync(List<SyncTask> tasks) throws IOException {
         long bytes = 0;
         for (SyncTask task : tasks) bytes += task.bytes();
-        long size = JournalRecord.maxSizeBytes(tasks.size(), bytes);
-        if (size > MAX_RECORD_BYTES || tasks.size() > maxSegments || !makeRoom((int) size, tasks)) return tasks;
+        long recordBytes = JournalRecord.maxSizeBytes(tasks.size(), bytes);
+        if (recordBytes > MAX_RECORD_BYTES || tasks.size() > maxSegments || !makeRoom((int) recordBytes, tasks))
+            return tasks;
         // Allocated here rather than in open(), where it would delay a restart after a crash.
-        if (size > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_RECORD_BYTES);
+        if (recordBytes > buffer.capacity()) buffer = disk.uncachedBuffer(path(), MAX_RECORD_BYTES);
         List<SyncTask> others = new ArrayList<>();
         List<SyncTask> taken = new ArrayList<>(tasks.size());
         List<JournalPart> parts = new ArrayList<>(tasks.size());
@@ -237,16 +237,17 @@ public final class CommitJournal implements AutoCloseable {
         return others;
     }
 
-    /// Switches halves if a record of `size` bytes does not fit. May wait, releasing the monitor. Returns false if
+    /// Switches halves if a record of `recordBytes` does not fit. May wait, releasing the monitor. Returns false if
     /// the journal cannot take the record.
-    private boolean makeRoom(int size, List<SyncTask> tasks) throws IOException {
+    private boolean makeRoom(int recordBytes, List<SyncTask> tasks) throws IOException {
         JournalHalf half = halves[active];
-        boolean full = half.usedBytes + size > halfBytes || !half.canCover(tasks, maxSegments);
+        boolean full = half.usedBytes + recordBytes > halfBytes || !half.canCover(tasks, maxSegments);
         if (full && state == State.READY) {
+            if (half.usedBytes > halfBytes / 2 && half.unsynced().size() > MANY_SEGMENTS) grow();
             awaitSyncing();
             if (state == State.READY && half == halves[active]) switchHalves();
         }
-        return state == State.READY && size <= halfBytes;
+        return state == State.READY && recordBytes <= halfBytes;
     }
 
     /// Keeps the part's segment file open until it is fsynced. Returns false if the segment has been deleted.
@@ -285,10 +286,10 @@ public final class CommitJournal implements AutoCloseable {
         JournalHalf half = halves[active];
         long position = (long) active * halfBytes + half.usedBytes;
         JournalRecord.finish(buffer, open.alignmentBytes(), position);
-        int size = buffer.limit();
+        int recordBytes = buffer.limit();
         open.write(buffer, position);
         open.sync();
-        half.usedBytes += size;
+        half.usedBytes += recordBytes;
         nextSequence++;
     }
 
@@ -309,11 +310,38 @@ public final class CommitJournal implements AutoCloseable {
         JournalHalf full = halves[active];
         turn();
         syncing = true;
-        background.execute(() -> syncFiles(full));
+        int fileBytes = 2 * halfBytes;
+        boolean extend = size == Size.WANTS_MORE;
+        if (extend) size = Size.FINAL;
+        background.execute(() -> {
+            syncFiles(full);
+            if (extend) extend(fileBytes);
+        });
+    }
+
+    /// Asks for larger halves, for the rest of this process's life.
+    public synchronized void grow() {
+        if (size == Size.INITIAL) size = Size.WANTS_MORE;
+    }
+
+    private void extend(int fileBytes) {
+        try {
+            if (failure.get() != null || !space.extend(fileBytes, GROWTH * fileBytes)) return;
+            synchronized (this) {
+                size = Size.EXTENDED;
+            }
+        } catch (IOException e) {
+            LOG.atWarn().addKeyValue("directory", dataDir).setCause(e).log("could not enlarge the commit journal");
+        }
     }
 
     private void turn() {
         active = 1 - active;
+        // The larger second half lies beyond both old ones, so it overwrites no record that is still needed.
+        if (active == 1 && size == Size.EXTENDED) {
+            halfBytes *= GROWTH;
+            size = Size.FINAL;
+        }
         halves[active].usedBytes = 0;
         halves[active].neededFrom = nextSequence;
         turn++;
