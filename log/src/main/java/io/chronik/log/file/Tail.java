@@ -141,7 +141,9 @@ public final class Tail implements DiskFile {
     /// background. Starting right after a group commit keeps the write out of the next one's way.
     public void onDurable(long position) {
         synchronized (this) {
-            if (spilled || due || position - writtenTo < Math.min(limits.pieceBytes(), 2 * tails.shareBytes())) return;
+            // Memory that is reused at once is still in the CPU cache, and the rest of the pool stays untouched.
+            if (preallocation != null && !activity.hasReader()) chunks.dropBelow(Math.min(position, writtenTo));
+            if (spilled || due || position - writtenTo < activity.writeBytes(tails.shareBytes())) return;
             due = true;
         }
         writer.writeSoon(this);
@@ -178,6 +180,7 @@ public final class Tail implements DiskFile {
 
     /// Like [#isInMemory], for a consumer or follower that is about to read there.
     public synchronized boolean serves(long position) {
+        activity.onRead();
         if (isInMemory(position)) return true;
         if (position >= start) activity.onReadBehind();
         return false;
@@ -306,7 +309,7 @@ public final class Tail implements DiskFile {
 
     /// Drops the older half of the bytes that are both in memory and in the file.
     synchronized void reclaim() {
-        chunks.dropBelow(Math.min(writtenTo, (chunks.begin() + writtenTo) / 2 + tails.shareBytes()));
+        chunks.dropBelow(Math.min(writtenTo, (chunks.begin() + writtenTo) / 2 + limits.pieceBytes()));
     }
 
     /// Drops what the file has and is older than the last sweep. Returns whether the tail is still worth keeping.

@@ -106,6 +106,7 @@ final class TailChunks {
 
     /// Drops the chunks that end at or below `position`.
     void dropBelow(long position) {
+        if (position <= begin) return;
         int count = 0;
         for (; count < chunks.size() && chunks.get(count).end() <= position; count++) {
             begin = chunks.get(count).end();

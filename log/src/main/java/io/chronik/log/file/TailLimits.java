@@ -8,7 +8,7 @@ import io.chronik.log.config.LogStoreOptions;
 /// @param maxTails how many files may have a tail. Each keeps one or two descriptors open.
 /// @param directWrites whether busy tails are written late and with direct I/O
 /// @param blockBytes the alignment of direct writes, and the smallest chunk of memory; a power of two
-/// @param pieceBytes the largest chunk, and the size of a background write; a power of two
+/// @param pieceBytes the largest chunk, and the usual size of a background write; a power of two
 /// @param aheadBytes the most disk space that a tail preallocates at once
 /// @param busyAppends a tail with this many appends between two sweeps is busy
 /// @param minSegmentBytes smaller segments are not worth the fsync that ends a busy tail
@@ -38,10 +38,11 @@ public record TailLimits(
                 256);
     }
 
-    /// The largest chunk for one of `tails` tails. It may leave twice as much unwritten, so unused parts of chunks
+    /// A bound on the chunk size of one of `tails` tails. It may leave twice as much unwritten, so unused parts of
+    /// chunks
     /// take at most a quarter of the memory, and unwritten bytes half.
     int shareBytes(int tails) {
-        return Integer.highestOneBit(Math.clamp(memoryBytes / 4 / Math.max(1, tails), blockBytes, pieceBytes));
+        return Integer.highestOneBit(Math.max(memoryBytes / 4 / Math.max(1, tails), blockBytes));
     }
 
     /// The start of the block that contains `position`.

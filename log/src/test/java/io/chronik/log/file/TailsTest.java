@@ -27,6 +27,8 @@ import java.util.Set;
 import org.apache.kafka.common.TopicIdPartition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What tails keep in memory, and when they write it. Crashes are in [CrashSimulation].
 class TailsTest {
@@ -80,9 +82,11 @@ class TailsTest {
 
     @Test
     void aReadAtTheTailEndsWithTheLastBatchThatFits() throws IOException {
+        append(log, 10);
+        assertThat(TestLogs.readAll(log.view(), 1)).hasSize(1);
         for (int i = 0; i < 3; i++) appendAndSync(log, 1000);
 
-        try (LogSlice slice = log.view().read(1, Long.MAX_VALUE, 2500, true)) {
+        try (LogSlice slice = log.view().read(2, Long.MAX_VALUE, 2500, true)) {
             assertThat(slice.isInMemory()).isTrue();
             assertThat(Batches.values(slice.copy())).hasSize(2);
         }
@@ -169,6 +173,17 @@ class TailsTest {
 
         // Then
         assertThat(disk.durable(logs.segment(0))).hasSize((int) log.view().sizeBytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void writtenBytesStayInMemoryOnlyForAReader(boolean read) throws IOException {
+        appendAndSync(log, 1000);
+        if (read) assertThat(TestLogs.readAll(log.view(), 1)).hasSize(1);
+
+        for (int i = 0; i < 10; i++) appendAndSync(log, 4000);
+
+        assertThat(logs.tails().usage().usedBytes() > 40_000).isEqualTo(read);
     }
 
     @Test

@@ -50,13 +50,14 @@ final class TailMutants {
                     "CommitJournal",
                     "open.alignmentBytes(), position)",
                     "open.alignmentBytes(), half.usedBytes)"),
+            mutant("an unread log drops unwritten bytes", "Tail", "Math.min(position, writtenTo)", "position"),
             mutant("a lent chunk is reused", "TailChunks", "users.decrementAndGet() == 0", "users.getAndSet(0) > 0"),
             mutant("a loan is never returned", "TailSlice", "if (loan != null) loan.onReturned().run();", ""),
             mutant("a chunk is merged with one in use", "TailMemory", " && free[order].get(index ^ 1)", ""),
             mutant(
                     "a memory shortage drops unwritten bytes",
                     "Tail",
-                    "Math.min(writtenTo, (chunks.begin() + writtenTo) / 2 + tails.shareBytes())",
+                    "Math.min(writtenTo, (chunks.begin() + writtenTo) / 2 + limits.pieceBytes())",
                     "(chunks.begin() + end) / 2"),
             mutant("a spill writes nothing", "Tail", "writeBuffered(from, chunks.views(from, end));", ""),
             mutant(
